@@ -1,6 +1,7 @@
 import type { Fault, NodeId } from '@lockstep/process'
 import type { Run } from '../run/run.ts'
 import { texts } from '../texts.ts'
+import { participantName } from '../translate-run.ts'
 
 /** A menu action that injects faults into the run. */
 export interface Action {
@@ -22,41 +23,44 @@ function action(title: string, ...faults: Fault[]): Action {
 /** The actions on a client, which has no disk and no graceful shutdown. */
 export function clientActions(run: Run, id: NodeId, row: number): readonly Action[] {
   const labels = texts.do
+  const name = participantName(run, id)
   const status = run.statusAt(id, row)
-  if (status === 'down') return [action(labels.restart(id), { do: 'restart', node: id })]
+  if (status === 'down') return [action(labels.restart(name), { do: 'restart', node: id })]
   return [
     status === 'paused'
-      ? action(labels.resume(id), { do: 'resume', node: id })
-      : action(labels.pause(id), { do: 'pause', node: id }),
-    action(labels.crash(id), { do: 'crash', node: id }),
-    ...clockActions(id),
+      ? action(labels.resume(name), { do: 'resume', node: id })
+      : action(labels.pause(name), { do: 'pause', node: id }),
+    action(labels.crash(name), { do: 'crash', node: id }),
+    ...clockActions(run, id),
   ]
 }
 
-function clockActions(id: NodeId): readonly Action[] {
+function clockActions(run: Run, id: NodeId): readonly Action[] {
   const labels = texts.do
+  const name = participantName(run, id)
   return [
-    action(labels.clockFast(id), { do: 'clock', node: id, rate: fastRate }),
-    action(labels.clockSlow(id), { do: 'clock', node: id, rate: slowRate }),
-    action(labels.clockTrue(id), { do: 'clock', node: id, rate: 1 }),
-    action(labels.clockJump(id, jumpMs), { do: 'clock', node: id, jump: jumpMs }),
-    action(labels.clockJump(id, -jumpMs), { do: 'clock', node: id, jump: -jumpMs }),
+    action(labels.clockFast(name), { do: 'clock', node: id, rate: fastRate }),
+    action(labels.clockSlow(name), { do: 'clock', node: id, rate: slowRate }),
+    action(labels.clockTrue(name), { do: 'clock', node: id, rate: 1 }),
+    action(labels.clockJump(name, jumpMs), { do: 'clock', node: id, jump: jumpMs }),
+    action(labels.clockJump(name, -jumpMs), { do: 'clock', node: id, jump: -jumpMs }),
   ]
 }
 
 /** The actions on a node. The most common ones come first. */
 export function nodeActions(run: Run, id: NodeId, row: number): readonly Action[] {
   const labels = texts.do
+  const name = participantName(run, id)
   const status = run.statusAt(id, row)
   const isSimulated = run.header.world === 'simulated'
   if (status === 'down') {
     return [
-      action(labels.restart(id), { do: 'restart', node: id }),
-      action(labels.restartWiped(id), { do: 'restart', node: id, wipe: true }),
+      action(labels.restart(name), { do: 'restart', node: id }),
+      action(labels.restartWiped(name), { do: 'restart', node: id, wipe: true }),
       ...(isSimulated
         ? [
             action(
-              labels.restartForeign(id),
+              labels.restartForeign(name),
               { do: 'swap-disk', node: id },
               { do: 'restart', node: id },
             ),
@@ -66,28 +70,29 @@ export function nodeActions(run: Run, id: NodeId, row: number): readonly Action[
   }
   const cut = cutLinksOf(run, id, row)
   return [
-    action(labels.crash(id), { do: 'crash', node: id }),
-    status === 'paused' ? undefined : action(labels.stop(id), { do: 'stop', node: id }),
+    action(labels.crash(name), { do: 'crash', node: id }),
+    status === 'paused' ? undefined : action(labels.stop(name), { do: 'stop', node: id }),
     status === 'paused'
-      ? action(labels.resume(id), { do: 'resume', node: id })
-      : action(labels.pause(id), { do: 'pause', node: id }),
+      ? action(labels.resume(name), { do: 'resume', node: id })
+      : action(labels.pause(name), { do: 'pause', node: id }),
     cut.length < 2 * (run.nodesAt(row).length - 1)
-      ? action(labels.isolate(id), { do: 'isolate', node: id })
+      ? action(labels.isolate(name), { do: 'isolate', node: id })
       : undefined,
-    cut.length > 0 ? action(labels.rejoin(id), ...cut) : undefined,
+    cut.length > 0 ? action(labels.rejoin(name), ...cut) : undefined,
     (run.states.stalls.after(id, row) ?? 0) > 0
-      ? action(labels.unstall(id), { do: 'stall', node: id, by: 0 })
-      : action(labels.stall(id, stallMs), { do: 'stall', node: id, by: stallMs }),
-    ...clockActions(id),
+      ? action(labels.unstall(name), { do: 'stall', node: id, by: 0 })
+      : action(labels.stall(name, stallMs), { do: 'stall', node: id, by: stallMs }),
+    ...clockActions(run, id),
     isSimulated ? throttleAction(run, id, row) : undefined,
   ].filter((each) => each !== undefined)
 }
 
 function throttleAction(run: Run, id: NodeId, row: number): Action {
   const labels = texts.do
+  const name = participantName(run, id)
   return (run.states.throttles.after(id, row) ?? 0) > 0
-    ? action(labels.unthrottle(id), { do: 'throttle', node: id, by: 0 })
-    : action(labels.throttle(id, throttleMs), { do: 'throttle', node: id, by: throttleMs })
+    ? action(labels.unthrottle(name), { do: 'throttle', node: id, by: 0 })
+    : action(labels.throttle(name, throttleMs), { do: 'throttle', node: id, by: throttleMs })
 }
 
 /** The faults that heal every cut link of a node. */
@@ -104,22 +109,23 @@ function cutLinksOf(run: Run, id: NodeId, row: number): readonly Fault[] {
 /** The actions on the link from one node to another. */
 export function linkActions(run: Run, from: NodeId, to: NodeId, row: number): readonly Action[] {
   const labels = texts.do
+  const [a, b] = [participantName(run, from), participantName(run, to)]
   const link = run.states.link(from, to, row)
   const back = run.states.link(to, from, row)
   const actions: Action[] = []
-  if (!link.cut) actions.push(action(labels.cut(from, to), { do: 'cut', from, to }))
+  if (!link.cut) actions.push(action(labels.cut(a, b), { do: 'cut', from, to }))
   if (!link.cut || !back.cut)
-    actions.push(action(labels.cutBoth(from, to), { do: 'cut', from, to, both: true }))
-  if (link.cut) actions.push(action(labels.mend(from, to), { do: 'mend', from, to }))
+    actions.push(action(labels.cutBoth(a, b), { do: 'cut', from, to, both: true }))
+  if (link.cut) actions.push(action(labels.mend(a, b), { do: 'mend', from, to }))
   if (link.cut && back.cut)
-    actions.push(action(labels.mendBoth(from, to), { do: 'mend', from, to, both: true }))
+    actions.push(action(labels.mendBoth(a, b), { do: 'mend', from, to, both: true }))
   actions.push(
     link.slow > 0
-      ? action(labels.unslow(from, to), { do: 'slow', from, to, by: 0 })
-      : action(labels.slow(from, to, slowMs), { do: 'slow', from, to, by: slowMs }),
+      ? action(labels.unslow(a, b), { do: 'slow', from, to, by: 0 })
+      : action(labels.slow(a, b, slowMs), { do: 'slow', from, to, by: slowMs }),
     link.lose > 0
-      ? action(labels.unlose(from, to), { do: 'lose', from, to, share: 0 })
-      : action(labels.lose(from, to), { do: 'lose', from, to, share: 0.5 }),
+      ? action(labels.unlose(a, b), { do: 'lose', from, to, share: 0 })
+      : action(labels.lose(a, b), { do: 'lose', from, to, share: 0.5 }),
   )
   return actions
 }

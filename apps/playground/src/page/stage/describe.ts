@@ -1,8 +1,8 @@
-import { unreachable } from '@lockstep/process'
+import { type NodeId, unreachable } from '@lockstep/process'
 import { finalReaderId, personId } from '@lockstep/sim'
 import type { Moment } from '../app/player.ts'
 import type { Run } from '../run/run.ts'
-import { translateLabel } from '../translate-run.ts'
+import { participantName, translateLabel } from '../translate-run.ts'
 import { translateName, texts } from '../texts.ts'
 import type { NodeAppearance } from './appearance.ts'
 import type { Target } from './pick.ts'
@@ -29,7 +29,7 @@ export function describe(
         ({ client, invokedAt }) => client === target.id && invokedAt <= moment.at,
       )
       const { id } = target
-      const heading = describeClient({ id, status: run.statusAt(id, moment.row) })
+      const heading = describeClient(appearance(id))
       const use = id === personId ? [tip.you] : id === finalReaderId ? [tip.final] : []
       return {
         heading,
@@ -49,20 +49,25 @@ export function describe(
           : texts.fate[flight.fate]
       return {
         heading: flight.name,
-        lines: [tip.link(flight.from, flight.to), fate],
+        lines: [linkName(run, flight.from, flight.to), fate],
       }
     }
     case 'link': {
       const { from, to } = target.route
       const cut = run.states.link(from, to, moment.row).cut
       const cutBack = run.states.link(to, from, moment.row).cut
-      return { heading: tip.link(from, to), lines: [tip.linkState(cut, cutBack)] }
+      return { heading: linkName(run, from, to), lines: [tip.linkState(cut, cutBack)] }
     }
     case 'stage':
       return undefined
     default:
       return unreachable(target)
   }
+}
+
+/** A link by the names of its ends. */
+export function linkName(run: Run, from: NodeId, to: NodeId): string {
+  return texts.tip.link(participantName(run, from), participantName(run, to))
 }
 
 function describeNode(appearance: NodeAppearance, run: Run, moment: Moment): Tip {
@@ -84,15 +89,15 @@ function describeNode(appearance: NodeAppearance, run: Run, moment: Moment): Tip
 }
 
 /** The name, role and note of a node, or its name and that it is down. */
-export function nodeLabelOf({ id, status, summary, role, note }: NodeAppearance): string {
+export function nodeLabelOf({ name, status, summary, role, note }: NodeAppearance): string {
   const { stage } = texts
   const isStarting = summary === undefined && status === 'up'
   const state = isStarting ? stage.starting : stage.state[status]
-  if (summary === undefined) return stage.node(id, stage.starting, '', state)
-  return stage.node(id, role, note, state)
+  if (summary === undefined) return stage.node(name, stage.starting, '', state)
+  return stage.node(name, role, note, state)
 }
 
 /** The name of a client, and whether it runs. */
-export function describeClient({ id, status }: Pick<NodeAppearance, 'id' | 'status'>): string {
-  return texts.stage.client(id, texts.stage.state[status])
+export function describeClient({ name, status }: NodeAppearance): string {
+  return texts.stage.client(name, texts.stage.state[status])
 }

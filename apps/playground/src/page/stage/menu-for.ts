@@ -7,6 +7,8 @@ import type { Model } from '../app/model.ts'
 import type { MenuItem } from '../parts/menu.tsx'
 import type { Run } from '../run/run.ts'
 import { texts } from '../texts.ts'
+import { participantName } from '../translate-run.ts'
+import { linkName } from './describe.ts'
 import type { Target } from './pick.ts'
 
 interface MenuContent {
@@ -27,8 +29,9 @@ export function menuFor(model: Model, view: View, target: Target): MenuContent |
   switch (target.kind) {
     case 'node': {
       const { id } = target
+      const name = participantName(run, id)
       const inspect = {
-        title: texts.do.inspect(id),
+        title: texts.do.inspect(name),
         run: () => {
           model.select(target)
           openInspector(view)
@@ -39,18 +42,18 @@ export function menuFor(model: Model, view: View, target: Target): MenuContent |
         ...item,
         hasSeparator: i === 0,
       }))
-      return { label: id, items: [...actions, ...members, { ...inspect, hasSeparator: true }] }
+      return { label: name, items: [...actions, ...members, { ...inspect, hasSeparator: true }] }
     }
     case 'link': {
       const { from, to } = target.route
       const actions = toItems(model, linkActions(run, from, to, row))
-      return { label: texts.tip.link(from, to), items: [...actions, ...everywhere] }
+      return { label: linkName(run, from, to), items: [...actions, ...everywhere] }
     }
     case 'message':
       return messageMenu(model, view, run, target)
     case 'client':
       return {
-        label: target.id,
+        label: participantName(run, target.id),
         items: [
           ...toItems(model, clientActions(run, target.id, row)),
           { ...operate, hasSeparator: true },
