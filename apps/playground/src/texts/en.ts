@@ -1,6 +1,7 @@
 // Over 450 lines: all UI strings in one place, so that a second language is a second file.
 import type { Relation } from '@lockstep/patterns/lab'
 import { challenge } from './challenge.ts'
+import { cluster } from './cluster.ts'
 import { kinds } from './kinds.ts'
 import { numbersIn } from './numbers.ts'
 import { outside } from './outside.ts'
@@ -281,19 +282,7 @@ export const en = {
 
   outside,
 
-  members: {
-    label: 'Members',
-    add: (id: string) => `Add ${id}`,
-    adding: (id: string) => `Adding ${id}…`,
-    removing: (id: string) => `Removing ${id}…`,
-    addHint: (id: string) => `Start ${id} as a process, and add it to the cluster.`,
-    full: 'No more nodes',
-    fullHint: 'A live cluster on this page cannot have more nodes. Remove one first.',
-    admit: (id: string) => `Finish adding ${id}`,
-    remove: (id: string) => `Remove ${id}`,
-    wait: ({ do: what, node }: { readonly do: 'add' | 'remove'; readonly node: string }) =>
-      `One change at a time: ${what === 'add' ? 'adding' : 'removing'} ${node} is in progress.`,
-  },
+  ...cluster,
 
   partition: {
     title: 'Partition the network',

@@ -2,6 +2,7 @@
 import type { Texts } from './en.ts'
 import { numbersIn } from './numbers.ts'
 import { challengeZh } from './zh-challenge.ts'
+import { clusterZh } from './zh-cluster.ts'
 import { kindsZh } from './zh-kinds.ts'
 import { outsideZh } from './zh-outside.ts'
 import { picturesZh } from './zh-pictures.ts'
@@ -280,19 +281,7 @@ export const zh: Texts = {
 
   outside: outsideZh,
 
-  members: {
-    label: '成员',
-    add: (id) => `加入 ${id}`,
-    adding: (id) => `正在加入 ${id}…`,
-    removing: (id) => `正在移除 ${id}…`,
-    addHint: (id) => `把 ${id} 作为进程启动，并加入集群。`,
-    full: '节点数已达上限',
-    fullHint: '页面上的真实集群不能再增加节点。请先移除一个。',
-    admit: (id) => `完成 ${id} 的加入`,
-    remove: (id) => `移除 ${id}`,
-    wait: ({ do: what, node }) =>
-      `一次只能进行一项变更：正在${what === 'add' ? '加入' : '移除'} ${node}。`,
-  },
+  ...clusterZh,
 
   partition: {
     title: '网络分区',

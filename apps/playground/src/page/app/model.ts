@@ -204,8 +204,9 @@ export class Model {
     await this.request({ type: 'operate', at, line })
   }
 
-  /** Adds or removes a live node, and shows the result. Only one change may be in flight. */
+  /** Adds or removes a node: at the cursor of a simulation, or now in a live cluster, one change at a time. */
   async changeMembers(change: MemberChange): Promise<void> {
+    if (this.run()?.header.world === 'simulated') return this.fault(change)
     const before = this.changing()
     if (before !== undefined) return this.notices.show(texts.members.wait(before))
     this.#setChanging(change)

@@ -4,7 +4,7 @@ import { homeAddress, playsRecordings } from './address.ts'
 import { type Command, group, keyCommands, type Row } from './commands.ts'
 import type { App } from './context.ts'
 import { copyLink } from './history.ts'
-import { joiningNode, memberActions } from './members.ts'
+import { changeRow, joiningNode, memberActions } from './members.ts'
 import type { Model } from './model.ts'
 import { newSeed, openExperiment, titleOf } from './scenarios.ts'
 
@@ -53,7 +53,7 @@ export function allCommands(app: App): readonly Command[] {
   ]
 }
 
-/** The commands that add and remove nodes of a live cluster. */
+/** The commands that add and remove nodes. */
 function memberRows(model: Model): readonly Row[] {
   const run = model.run()
   if (run === undefined) return []
@@ -62,6 +62,6 @@ function memberRows(model: Model): readonly Row[] {
     node === undefined
       ? []
       : [[texts.members.add(node), [], () => void model.changeMembers({ do: 'add', node })]]
-  const actions = run.nodesAt(run.length).flatMap((id) => memberActions(model, id))
+  const actions = run.nodesAt(changeRow(model, run)).flatMap((id) => memberActions(model, id))
   return [...added, ...actions.map((action): Row => [action.title, [], action.run])]
 }

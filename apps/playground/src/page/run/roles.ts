@@ -11,13 +11,12 @@ export interface Role {
   readonly epoch: number
 }
 
-/** The roles of a node since the start of the run. Equal neighbours are one span. */
+/** The roles of a node while it is in the cluster. Equal neighbours are one span. */
 export function roleSpans(run: Run, node: NodeId): readonly Span<Role>[] {
   const statuses = run.states.statuses.all.get(node)
   const summaries = run.summaries.all.get(node)
-  const rows = [...new Set([...(statuses?.rows ?? []), ...(summaries?.rows ?? [])])].sort(
-    (a, b) => a - b,
-  )
+  const changes = [statuses?.rows ?? [], summaries?.rows ?? [], run.nodeChangeRows]
+  const rows = [...new Set(changes.flat())].sort((a, b) => a - b)
   const found: { from: number; to: number; value: Role }[] = []
   for (const row of rows) {
     const summary = summaries?.after(row)
@@ -28,9 +27,11 @@ export function roleSpans(run: Run, node: NodeId): readonly Span<Role>[] {
     }
     const at = run.trace.at[row] ?? 0
     const last = found.at(-1)
-    if (last !== undefined && isSame(last.value, value)) continue
-    if (last !== undefined) last.to = at
-    found.push({ from: at, to: Number.POSITIVE_INFINITY, value })
+    const isOpen = last?.to === Number.POSITIVE_INFINITY
+    const isPresent = run.nodesAt(row).includes(node)
+    if (isOpen && isPresent && isSame(last.value, value)) continue
+    if (isOpen) last.to = at
+    if (isPresent) found.push({ from: at, to: Number.POSITIVE_INFINITY, value })
   }
   return found
 }

@@ -57,17 +57,26 @@ export class Run implements Track {
   /** Rows of marks, and rows of violations, in order. */
   marks: number[] = []
   violations: number[] = []
-  /** Nodes and clients that sent or began something. */
-  active: Set<NodeId> = new Set()
-  /** The name of the next node that can join now. */
-  next: NodeId | undefined
+  /** Nodes and clients that sent or began something, with the row of the first time. */
+  active: Map<NodeId, number> = new Map()
+  #liveNext: NodeId | undefined
   readonly #nodes: Changes<readonly NodeId[]> = new Changes()
   #indexed = 0
 
   constructor(header: RunHeader) {
     this.header = header
-    this.next = header.next
+    this.#liveNext = header.next
     this.#nodes.record(-1, header.nodes)
+  }
+
+  /** The name of the next node that can join. In a simulation, it is one that the whole run does not use. */
+  get next(): NodeId | undefined {
+    return this.header.world === 'live' ? this.#liveNext : this.header.next
+  }
+
+  /** The rows at which nodes join or leave. */
+  get nodeChangeRows(): readonly number[] {
+    return this.#nodes.rows.slice(1)
   }
 
   /** The nodes of the cluster after a row. */
@@ -83,7 +92,7 @@ export class Run implements Track {
   /** Notes which nodes exist from a row on, and which node can join next. */
   setNodes(row: number, nodes: readonly NodeId[], next: NodeId | undefined): void {
     this.#nodes.record(row, nodes)
-    this.next = next
+    this.#liveNext = next
   }
 
   /** Whether a participant is a client, and not a node or a service. */
@@ -151,7 +160,7 @@ export class Run implements Track {
     this.pace = new Pace()
     this.marks = []
     this.violations = []
-    this.active = new Set()
+    this.active = new Map()
     this.#indexed = 0
     this.#index()
   }
@@ -219,7 +228,9 @@ export class Run implements Track {
       this.states.record(trace, row)
       this.pace.record(trace, row)
       const kind = trace.kind[row]
-      if (kind === 'send' || kind === 'invoke') this.active.add(trace.node[row] ?? '')
+      const node = trace.node[row] ?? ''
+      if ((kind === 'send' || kind === 'invoke') && !this.active.has(node))
+        this.active.set(node, row)
       if (kind === 'mark') this.marks.push(row)
       else if (kind === 'violation') this.violations.push(row)
     }

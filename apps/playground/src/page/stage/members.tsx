@@ -1,10 +1,10 @@
 import Plus from 'lucide-solid/icons/plus'
-import { type JSX, Show } from 'solid-js'
+import type { JSX } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { canChangeMembers, joiningNode } from '../app/members.ts'
+import { joiningNode } from '../app/members.ts'
 import { texts } from '../texts.ts'
 
-/** Adds a node to the live cluster, and says which change is in progress. */
+/** Adds a node to the cluster, and says which change of a live one is in progress. */
 export function Members(): JSX.Element {
   const { model } = useApp()
   const next = (): string | undefined => joiningNode(model)
@@ -25,22 +25,20 @@ export function Members(): JSX.Element {
     if (isIdle() && node !== undefined) void model.changeMembers({ do: 'add', node })
   }
   return (
-    <Show when={canChangeMembers(model)}>
-      <div class="members" role="group" aria-label={texts.members.label}>
-        {/* A disabled button would lose the focus while a change is in progress. */}
-        <button
-          type="button"
-          class="button"
-          data-testid="add-node"
-          title={hint()}
-          aria-disabled={!isIdle()}
-          aria-busy={model.changing() !== undefined}
-          onClick={add}
-        >
-          <Plus size={14} />
-          <span aria-live="polite">{title()}</span>
-        </button>
-      </div>
-    </Show>
+    <div class="members" role="group" aria-label={texts.members.label}>
+      {/* A disabled button would lose the focus while a change is in progress. */}
+      <button
+        type="button"
+        class="button"
+        data-testid="add-node"
+        title={hint()}
+        aria-disabled={!isIdle()}
+        aria-busy={model.changing() !== undefined}
+        onClick={add}
+      >
+        <Plus size={14} />
+        <span aria-live="polite">{title()}</span>
+      </button>
+    </div>
   )
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/process'
-import { finalReaderId } from '@lockstep/sim'
 import type { Moment } from '../app/player.ts'
 import type { Selection } from '../app/selection.ts'
+import { clientsAt } from '../run/participants.ts'
 import type { Run } from '../run/run.ts'
 import { speakerOf } from '../translate-run.ts'
 import { drawClient } from './draw-client.ts'
@@ -37,7 +37,7 @@ export class StageRenderer {
    * that happened.
    */
   arrange(run: Run, row: number, width: number, height: number): boolean {
-    const clients = run.header.clients.filter((id) => isOnStage(run, id, row))
+    const clients = clientsAt(run, row)
     const nodes = run.nodesAt(row)
     const participantsKey = `${nodes.join()}|${clients.join()}`
     if (
@@ -113,10 +113,4 @@ export class StageRenderer {
       )
     }
   }
-}
-
-/** A client that never acts is left out. The final reader appears in the final phase. */
-function isOnStage(run: Run, id: NodeId, row: number): boolean {
-  if (id !== finalReaderId) return run.active.has(id) || run.header.world === 'live'
-  return ['final', 'end'].includes(run.states.phases.after('phase', row) ?? '')
 }

@@ -1,5 +1,6 @@
 import { createEffect, createSignal, type JSX, on, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
+import { canChangeMembers } from '../app/members.ts'
 import { Menu, type PositionedMenu } from '../parts/menu.tsx'
 import { PaintedCanvas } from '../parts/painted-canvas.tsx'
 import type { Layout } from './geometry.ts'
@@ -23,6 +24,7 @@ export function Stage(): JSX.Element {
     const items = menuFor(model, view, target)
     if (items !== undefined) setMenu({ ...items, x, y })
   }
+  const hasMembersButton = (): boolean => view.screen() !== 'lesson' && canChangeMembers(model)
   const pointer = new PointerHandler(model, renderer, setTip, act)
   createEffect(on(guide.targets, () => model.frames.request(), { defer: true }))
   createEffect(on(model.player.shown, () => pointer.refresh(), { defer: true }))
@@ -52,7 +54,9 @@ export function Stage(): JSX.Element {
         <Show when={tip()}>{(tooltip) => <Tooltip tooltip={tooltip()} />}</Show>
         <Show when={menu()}>{(at) => <Menu at={at()} close={() => setMenu(undefined)} />}</Show>
       </div>
-      <Members />
+      <Show when={hasMembersButton()}>
+        <Members />
+      </Show>
     </>
   )
 }

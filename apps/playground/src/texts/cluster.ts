@@ -1,0 +1,16 @@
+/** The UI strings for changes to a cluster. */
+export const cluster = {
+  members: {
+    label: 'Members',
+    add: (id: string) => `Add ${id}`,
+    adding: (id: string) => `Adding ${id}…`,
+    removing: (id: string) => `Removing ${id}…`,
+    addHint: (id: string) => `Start ${id}, and add it to the cluster.`,
+    full: 'No more nodes',
+    fullHint: 'A live cluster on this page cannot have more nodes. Remove one first.',
+    admit: (id: string) => `Finish adding ${id}`,
+    remove: (id: string) => `Remove ${id}`,
+    wait: ({ do: what, node }: { readonly do: 'add' | 'remove'; readonly node: string }) =>
+      `One change at a time: ${what === 'add' ? 'adding' : 'removing'} ${node} is in progress.`,
+  },
+}
