@@ -13,4 +13,12 @@ export const cluster = {
     wait: ({ do: what, node }: { readonly do: 'add' | 'remove'; readonly node: string }) =>
       `One change at a time: ${what === 'add' ? 'adding' : 'removing'} ${node} is in progress.`,
   },
+  holding: {
+    hold: (from: string, to: string) => `Hold messages ${from} → ${to}`,
+    release: (from: string, to: string) => `Release messages ${from} → ${to}`,
+    state: 'held until released',
+    waiting: (n: number) => `${n} held`,
+    span: (links: readonly string[]) =>
+      links.length <= 2 ? `held ${links.join(', ')}` : `held ${links.length} links`,
+  },
 }

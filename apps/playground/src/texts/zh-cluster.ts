@@ -14,4 +14,12 @@ export const clusterZh: typeof cluster = {
     wait: ({ do: what, node }) =>
       `一次只能进行一项变更：正在${what === 'add' ? '加入' : '移除'} ${node}。`,
   },
+  holding: {
+    hold: (from, to) => `扣留 ${from} → ${to} 的消息`,
+    release: (from, to) => `放行 ${from} → ${to} 的消息`,
+    state: '扣留中，等待放行',
+    waiting: (n) => `扣留 ${n} 条`,
+    span: (links) =>
+      links.length <= 2 ? `扣留 ${links.join('、')}` : `扣留 ${links.length} 条链路的消息`,
+  },
 }

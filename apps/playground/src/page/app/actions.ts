@@ -120,6 +120,7 @@ export function linkActions(run: Run, from: NodeId, to: NodeId, row: number): re
   if (link.cut && back.cut)
     actions.push(action(labels.mendBoth(a, b), { do: 'mend', from, to, both: true }))
   actions.push(
+    ...holdActions(run, from, to, row),
     link.slow > 0
       ? action(labels.unslow(a, b), { do: 'slow', from, to, by: 0 })
       : action(labels.slow(a, b, slowMs), { do: 'slow', from, to, by: slowMs }),
@@ -128,6 +129,14 @@ export function linkActions(run: Run, from: NodeId, to: NodeId, row: number): re
       : action(labels.lose(a, b), { do: 'lose', from, to, share: 0.5 }),
   )
   return actions
+}
+
+/** Holds a link's messages, or releases them. A live cluster cannot do that. */
+export function holdActions(run: Run, from: NodeId, to: NodeId, row: number): readonly Action[] {
+  if (run.header.world === 'live') return []
+  const what = run.states.link(from, to, row).held ? 'release' : 'hold'
+  const title = texts.holding[what](participantName(run, from), participantName(run, to))
+  return [action(title, { do: what, from, to })]
 }
 
 /** Crashes a node that runs, and restarts one that does not. */

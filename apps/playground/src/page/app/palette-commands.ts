@@ -1,5 +1,6 @@
+import type { Run } from '../run/run.ts'
 import { texts } from '../texts.ts'
-import { nodeActions } from './actions.ts'
+import { type Action, holdActions, nodeActions } from './actions.ts'
 import { homeAddress, playsRecordings } from './address.ts'
 import { type Command, group, keyCommands, type Row } from './commands.ts'
 import type { App } from './context.ts'
@@ -19,13 +20,9 @@ export function allCommands(app: App): readonly Command[] {
       : [
           [labels.heal, [], () => void model.fault({ do: 'heal' })],
           [labels.newSeed, [], () => newSeed(model)],
-          ...run
-            .nodesAt(model.player.moment.row)
-            .flatMap((id) =>
-              nodeActions(run, id, model.player.moment.row).map(
-                ({ title, faults }): Row => [title, [], () => void model.fault(...faults)],
-              ),
-            ),
+          ...actionsAt(run, model.player.moment.row).map(
+            ({ title, faults }): Row => [title, [], () => void model.fault(...faults)],
+          ),
           ...memberRows(model),
         ]
   return [
@@ -51,6 +48,15 @@ export function allCommands(app: App): readonly Command[] {
       ),
     ),
   ]
+}
+
+/** The actions on all nodes, and the release of each held link. */
+function actionsAt(run: Run, row: number): readonly Action[] {
+  const releases = [...run.states.links.all].flatMap(([key, changes]) => {
+    const [from = '', to = ''] = key.split('>')
+    return changes.after(row)?.held === true ? holdActions(run, from, to, row) : []
+  })
+  return [...run.nodesAt(row).flatMap((id) => nodeActions(run, id, row)), ...releases]
 }
 
 /** The commands that add and remove nodes. */

@@ -16,6 +16,8 @@ export interface Flight {
   endRow: number
   endAt: number
   fate: 'flying' | 'delivered' | DropReason
+  /** If its link was held on its way: the time that it would have taken, as estimated from earlier messages. */
+  unheldUs?: number
 }
 
 const blockSize = 64
@@ -35,10 +37,13 @@ export class Flights {
   readonly #rows: number[] = []
   readonly #blockEnd: number[] = []
   readonly #lostRows: number[] = []
+  readonly #held: Set<string> = new Set()
+  /** The time that the last message took on each link, held ones aside. */
+  readonly #lastDelays: Map<string, number> = new Map()
   #delivered = 0
   #delaySum = 0
 
-  /** The mean time from sending to delivery so far, in microseconds. */
+  /** The mean time from sending to delivery so far, held messages aside, in microseconds. */
   get typicalDelay(): number {
     return this.#delivered === 0 ? 10_000 : Math.max(1, this.#delaySum / this.#delivered)
   }
@@ -47,6 +52,7 @@ export class Flights {
     const kind = trace.kind[row]
     if (kind === 'send' || kind === 'duplicate') this.#begin(trace, row)
     else if (kind === 'deliver' || kind === 'drop') this.#end(trace, row, kind)
+    else if (kind === 'hold' || kind === 'release') this.#hold(trace, row, kind === 'hold')
   }
 
   /** The message that a row sent, duplicated, delivered or dropped. */
@@ -105,7 +111,9 @@ export class Flights {
     }
     this.#blockEnd[Math.floor(this.all.length / blockSize)] = Number.POSITIVE_INFINITY
     this.all.push(flight)
-    this.links.add(linkKey(flight.from, flight.to))
+    const link = linkKey(flight.from, flight.to)
+    this.links.add(link)
+    if (this.#held.has(link)) flight.unheldUs = this.#delayOn(link)
     this.#rows.push(row)
     this.byRow.set(row, flight)
     this.#byNumber.set(`${flight.from}#${trace.value[row]}`, flight)
@@ -119,14 +127,33 @@ export class Flights {
     this.#byEnd.set(row, flight)
     if (kind === 'deliver') {
       flight.fate = 'delivered'
-      this.#delivered++
-      this.#delaySum += flight.endAt - flight.sentAt
+      if (flight.unheldUs === undefined) this.#measure(flight)
     } else {
       flight.fate = dropReasons[trace.value[row] ?? 0] ?? 'loss'
       this.lost.push(flight)
       this.#lostRows.push(row)
     }
     this.#settleBlock(flight)
+  }
+
+  #measure({ from, to, sentAt, endAt }: Flight): void {
+    this.#delivered++
+    this.#delaySum += endAt - sentAt
+    this.#lastDelays.set(linkKey(from, to), endAt - sentAt)
+  }
+
+  #delayOn(link: string): number {
+    return Math.max(1, this.#lastDelays.get(link) ?? this.typicalDelay)
+  }
+
+  #hold(trace: Trace, row: number, isHeld: boolean): void {
+    const [from = '', to = ''] = [trace.node[row], trace.peer[row]]
+    const link = linkKey(from, to)
+    if (!isHeld) return void this.#held.delete(link)
+    this.#held.add(link)
+    this.inFlight(row, (flight) => {
+      if (flight.from === from && flight.to === to) flight.unheldUs = this.#delayOn(link)
+    })
   }
 
   /** Finds the message that a row delivers or drops: by its cause, or else by sender and message number. */

@@ -1,4 +1,4 @@
-import type { NodeId } from '@lockstep/process'
+import type { NodeId, TraceKind } from '@lockstep/process'
 import { ChangesByKey } from './changes.ts'
 import type { Trace } from './trace.ts'
 
@@ -14,6 +14,8 @@ export interface Timer {
 /** The effect of faults on the link from one node to another. */
 export interface Link {
   readonly cut: boolean
+  /** Whether its messages wait for a release. */
+  readonly held: boolean
   /** Added delay in microseconds. */
   readonly slow: number
   /** Share of the messages that are lost on purpose. */
@@ -21,7 +23,7 @@ export interface Link {
 }
 
 /** A link that no fault touched. */
-export const healthyLink: Link = { cut: false, slow: 0, lose: 0 }
+export const healthyLink: Link = { cut: false, held: false, slow: 0, lose: 0 }
 
 /** The key of the link from one node to another. */
 export function linkKey(from: NodeId, to: NodeId): string {
@@ -128,12 +130,15 @@ export class States {
   }
 
   #recordLink(trace: Trace, row: number, node: NodeId): void {
-    const kind = trace.kind[row]
-    if (kind !== 'cut' && kind !== 'mend' && kind !== 'slow' && kind !== 'lose') return
+    const change = linkChange(trace.kind[row], trace.value[row] ?? 0)
+    if (change === undefined) return
     const changes = this.links.of(linkKey(node, trace.peer[row] ?? ''))
-    const before = changes.values.at(-1) ?? healthyLink
-    if (kind === 'slow' || kind === 'lose')
-      changes.record(row, { ...before, [kind]: trace.value[row] ?? 0 })
-    else changes.record(row, { ...before, cut: kind === 'cut' })
+    changes.record(row, { ...(changes.values.at(-1) ?? healthyLink), ...change })
   }
+}
+
+function linkChange(kind: TraceKind | undefined, value: number): Partial<Link> | undefined {
+  if (kind === 'slow' || kind === 'lose') return { [kind]: value }
+  if (kind === 'cut' || kind === 'mend') return { cut: kind === 'cut' }
+  return kind === 'hold' || kind === 'release' ? { held: kind === 'hold' } : undefined
 }

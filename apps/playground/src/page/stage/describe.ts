@@ -44,9 +44,11 @@ export function describe(
     case 'message': {
       const { flight } = target.dot
       const fate =
-        flight.fate === 'delivered'
-          ? tip.flightTook(flight.endAt - flight.sentAt)
-          : texts.fate[flight.fate]
+        run.states.link(flight.from, flight.to, moment.row).held && !target.dot.lost
+          ? texts.holding.state
+          : flight.fate === 'delivered'
+            ? tip.flightTook(flight.endAt - flight.sentAt)
+            : texts.fate[flight.fate]
       return {
         heading: flight.name,
         lines: [linkName(run, flight.from, flight.to), fate],
@@ -54,9 +56,10 @@ export function describe(
     }
     case 'link': {
       const { from, to } = target.route
-      const cut = run.states.link(from, to, moment.row).cut
+      const { cut, held } = run.states.link(from, to, moment.row)
       const cutBack = run.states.link(to, from, moment.row).cut
-      return { heading: linkName(run, from, to), lines: [tip.linkState(cut, cutBack)] }
+      const state = held && !cut ? texts.holding.state : tip.linkState(cut, cutBack)
+      return { heading: linkName(run, from, to), lines: [state] }
     }
     case 'stage':
       return undefined

@@ -1,5 +1,6 @@
 import type { Speaker } from '@lockstep/sim'
 import { Captions, widthOf } from '../parts/captions.ts'
+import { texts } from '../texts.ts'
 import type { Layout } from './geometry.ts'
 import { traceGlyph } from './glyphs.ts'
 import { epochColour, type CanvasTheme } from './canvas-theme.ts'
@@ -48,7 +49,7 @@ export function drawDots(
   }
 }
 
-/** Writes the labels of messages beside them, if they are few. */
+/** Writes the labels of messages beside them, if they are few. A queue has one label. */
 export function drawDotLabels(
   context: CanvasRenderingContext2D,
   dots: readonly Dot[],
@@ -56,12 +57,18 @@ export function drawDotLabels(
   speaker: Speaker,
   layout: Layout,
 ): void {
-  const labelled = dots.filter(({ flight: { glyph } }) => glyph?.isQuiet !== true)
-  if (labelled.length > labelledMax) return
+  const flying = dots.filter(
+    ({ flight }) => flight.glyph?.isQuiet !== true && flight.unheldUs === undefined,
+  )
+  const queues = dots.filter(({ queued }) => queued !== undefined)
+  const labelled = [queues, flying].flatMap((some) => (some.length > labelledMax ? [] : some))
   const captions = new Captions(0, context.canvas.clientWidth)
   const labelledBroadcasts = new Set<string>()
-  for (const { x, y, flight } of labelled) {
-    const text = speaker.say(flight.glyph?.label ?? flight.name)
+  for (const { x, y, flight, queued } of labelled) {
+    const text =
+      queued === undefined
+        ? speaker.say(flight.glyph?.label ?? flight.name)
+        : texts.holding.waiting(queued)
     // The messages of a broadcast share one label.
     const broadcast = `${flight.from} ${text}`
     if (labelledBroadcasts.has(broadcast)) continue

@@ -3,7 +3,7 @@ import { type Link, linkKey, healthyLink } from '../run/states.ts'
 import { texts } from '../texts.ts'
 import { type Curve, cutCurve, headingOn, pointOn } from './geometry.ts'
 import type { CanvasTheme } from './canvas-theme.ts'
-import type { Route, Routes } from './scene.ts'
+import { gateAt, type Route, type Routes } from './scene.ts'
 
 const gapPx = 11
 
@@ -28,12 +28,13 @@ export function drawLinks(
   }
   context.stroke()
   for (const [route, link, isHovered] of special) {
-    context.strokeStyle = isHovered ? theme.text2 : link.cut ? theme.text3 : theme.line
+    context.strokeStyle = isHovered ? theme.text2 : link.cut || link.held ? theme.text3 : theme.line
     context.lineWidth = isHovered ? 1.5 : 1
     if (link.cut) {
       const back = run.states.link(route.to, route.from, row)
       drawCut(context, route.curve, !back.cut, isHovered ? theme.text : theme.text2)
     } else strokeCurve(context, route.curve)
+    if (link.held) drawGate(context, route.curve, theme)
     drawLinkFaults(context, link, route.curve, theme)
   }
 }
@@ -80,6 +81,17 @@ function drawCut(
     }
   }
   context.stroke()
+}
+
+/** Two bars across a held link, like those of a paused node. */
+function drawGate(context: CanvasRenderingContext2D, curve: Curve, theme: CanvasTheme): void {
+  const { x, y } = pointOn(curve, gateAt)
+  context.save()
+  context.translate(x, y)
+  context.rotate(headingOn(curve, gateAt))
+  context.fillStyle = theme.text
+  for (const offset of [0, 5]) context.fillRect(offset, -7, 2.5, 14)
+  context.restore()
 }
 
 /** Writes beside a link how slow or lossy it is. */

@@ -1,5 +1,11 @@
 import { unreachable } from '@lockstep/process'
-import { clientActions, type Action, linkActions, nodeActions } from '../app/actions.ts'
+import {
+  clientActions,
+  type Action,
+  holdActions,
+  linkActions,
+  nodeActions,
+} from '../app/actions.ts'
 import { openConsole, openInspector } from '../app/focus.ts'
 import { joiningNode, memberActions } from '../app/members.ts'
 import type { View } from '../app/view.ts'
@@ -102,13 +108,11 @@ function messageMenu(
   }
   const now = model.player.moment.row
   const nodes = run.nodesAt(now)
-  const actions =
-    nodes.includes(from) && nodes.includes(to)
-      ? toItems(model, linkActions(run, from, to, now)).map((item, i) => ({
-          ...item,
-          hasSeparator: i === 0,
-        }))
-      : []
+  const isBetweenNodes = nodes.includes(from) && nodes.includes(to)
+  const actions = toItems(
+    model,
+    (isBetweenNodes ? linkActions : holdActions)(run, from, to, now),
+  ).map((item, i) => ({ ...item, hasSeparator: i === 0 }))
   return {
     label: name,
     items: [inspect, ...(Number.isFinite(endRow) ? [follow] : []), ...actions],

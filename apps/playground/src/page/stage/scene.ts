@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/process'
 import type { Moment } from '../app/player.ts'
 import type { Flight } from '../run/flights.ts'
 import type { Run } from '../run/run.ts'
+import { linkKey } from '../run/states.ts'
 import {
   type Curve,
   headingOn,
@@ -18,6 +19,8 @@ export interface Dot extends Point {
   /** 1 is fully visible; a lost message fades. */
   readonly alpha: number
   readonly lost: boolean
+  /** For the first message that waits on a held link: how many wait there. */
+  readonly queued?: number
 }
 
 /** A directed link and its curve. */
@@ -32,6 +35,10 @@ const lostAt = 0.5
 const lostAtCut = 0.42
 /** The fraction of its path at which a message waits while its fate is unknown. */
 const openAt = 0.92
+/** The fraction of a held link at which its gate stands. The messages queue up before it. */
+export const gateAt = 0.66
+const queueSpacingPx = 11
+const queueShownMax = 4
 
 /** The curves between all participants of a layout, by both ends. */
 export class Routes {
@@ -67,10 +74,17 @@ export class Routes {
 export function dotsAt(run: Run, moment: Moment, routes: Routes): readonly Dot[] {
   const dots: Dot[] = []
   const typical = run.flights.typicalDelay
+  const queues = new Map<string, Flight[]>()
   run.flights.inFlight(moment.row, (flight) => {
+    if (flight.unheldUs !== undefined) {
+      const link = linkKey(flight.from, flight.to)
+      if (!queues.get(link)?.push(flight)) queues.set(link, [flight])
+      return
+    }
     const dot = inFlightDot(flight, moment.at, routes, typical)
     if (dot !== undefined) dots.push(dot)
   })
+  for (const queue of queues.values()) dots.push(...queueDots(queue, moment.at, routes))
   run.flights.lostUpTo(moment.row, (flight) => {
     const sinceLoss = moment.at - flight.endAt
     if (sinceLoss > typical * 1.5) return false
@@ -111,6 +125,25 @@ function inFlightDot(flight: Flight, at: number, routes: Routes, typical: number
   const span = known ? flight.endAt - flight.sentAt : typical
   const fraction = span <= 0 ? 0 : Math.min(1, (at - flight.sentAt) / span)
   return dotOnRoute(flight, routes, fraction * (known ? reach(flight) : openAt), 1, false)
+}
+
+/** The messages of a held link fly at their usual speed up to the queue. A long queue shows only its head. */
+function queueDots(queue: readonly Flight[], at: number, routes: Routes): readonly Dot[] {
+  const curve = queue[0] && routes.of(queue[0].from, queue[0].to)
+  if (curve === undefined) return []
+  const length = Math.hypot(curve.to.x - curve.from.x, curve.to.y - curve.from.y)
+  const spacing = Math.min(queueSpacingPx / length, gateAt / queueShownMax)
+  const dots: Dot[] = []
+  let queued = 0
+  queue.forEach((flight, i) => {
+    const place = gateAt - spacing * Math.min(i + 1, queueShownMax)
+    const flown = (at - flight.sentAt) / (flight.unheldUs ?? 1)
+    if (flown >= place) queued++
+    if (flown >= place && i >= queueShownMax) return
+    const dot = dotOnRoute(flight, routes, Math.min(flown, place), 1, false)
+    if (dot !== undefined) dots.push(dot)
+  })
+  return dots.map((dot, i) => (i === 0 && queued > 0 ? { ...dot, queued } : dot))
 }
 
 /** A message that is lost at once still leaves its sender, so that people see the loss. */

@@ -104,7 +104,7 @@ function drawCuts(
   context.font = `11px ${theme.sans}`
   context.textAlign = 'left'
   context.textBaseline = 'middle'
-  for (const { from, to, value, level } of content.cuts) {
+  for (const { from, to, value, level, fault } of content.cuts) {
     const left = Math.max(toX(scale, from), scale.left - 8)
     const right = Math.min(toX(scale, to), scale.left + scale.width + 8)
     const y = rows.cuts[level]
@@ -117,7 +117,7 @@ function drawCuts(
     context.roundRect(left + 0.5, y - cutHeight / 2 + 1.5, width - 1, cutHeight - 3, 3)
     context.fill()
     context.stroke()
-    const label = texts.line.cuts(
+    const label = (fault === 'cut' ? texts.line.cuts : texts.holding.span)(
       value.map(([a, b]) => `${content.nameOf(a)} → ${content.nameOf(b)}`),
     )
     const begin = Math.max(left, scale.left)
