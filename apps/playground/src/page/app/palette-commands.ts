@@ -1,4 +1,6 @@
 import type { Run } from '../run/run.ts'
+import { siteActions } from '../stage/sites/actions.ts'
+import { sitesAt } from '../stage/sites/state.ts'
 import { texts } from '../texts.ts'
 import { type Action, holdActions, nodeActions } from './actions.ts'
 import { homeAddress, playsRecordings } from './address.ts'
@@ -50,13 +52,18 @@ export function allCommands(app: App): readonly Command[] {
   ]
 }
 
-/** The actions on all nodes, and the release of each held link. */
+/** The actions on all sites and nodes, and the release of each held link. */
 function actionsAt(run: Run, row: number): readonly Action[] {
   const releases = [...run.states.links.all].flatMap(([key, changes]) => {
     const [from = '', to = ''] = key.split('>')
     return changes.after(row)?.held === true ? holdActions(run, from, to, row) : []
   })
-  return [...run.nodesAt(row).flatMap((id) => nodeActions(run, id, row)), ...releases]
+  const sites = sitesAt(run, row)
+  return [
+    ...sites.flatMap((site) => siteActions(run, row, site, sites)),
+    ...run.nodesAt(row).flatMap((id) => nodeActions(run, id, row)),
+    ...releases,
+  ]
 }
 
 /** The commands that add and remove nodes. */

@@ -1,13 +1,15 @@
 import type { NodeId } from '@lockstep/process'
-import { createMemo, createSignal, For, type JSX } from 'solid-js'
+import { createMemo, createSignal, For, Index, type JSX } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { texts } from '../texts.ts'
 import { describeClient, nodeLabelOf } from './describe.ts'
 import { appearanceAt, type NodeAppearance } from './appearance.ts'
-import type { Layout } from './geometry.ts'
+import { clientDotPx, type Layout } from './geometry.ts'
+import type { Region } from './grouping.ts'
+import type { Target } from './pick.ts'
 
 /** A node or client in the cluster view. */
-export interface Actor {
+interface Actor {
   readonly kind: 'node' | 'client'
   readonly id: NodeId
 }
@@ -15,12 +17,13 @@ export interface Actor {
 const clientRadius = 14
 
 /**
- * All participants as buttons on top of their pictures, for keyboards, screen readers and tests. Up
+ * All participants and sites as buttons on top of their pictures, for keyboards, screen readers and tests. Up
  * and Down move between them, Enter selects one, and the menu key opens its actions.
  */
 export function AccessibleOverlay(props: {
   layout: Layout
-  act: (actor: Actor, x: number, y: number) => void
+  regions: readonly Region[]
+  act: (target: Target, x: number, y: number) => void
 }): JSX.Element {
   const [current, setCurrent] = createSignal(0)
   // Actor objects are reused across layouts, so that their buttons are not recreated and keep the focus.
@@ -33,8 +36,11 @@ export function AccessibleOverlay(props: {
     ]
   }, [])
   let list!: HTMLUListElement
+  const count = (): number => actors().length + props.regions.length
+  // The button that had the focus may have left with its participant.
+  const isTabbable = (index: number): boolean => index === Math.min(current(), count() - 1)
   const move = (by: number): void => {
-    const next = (current() + by + actors().length) % actors().length
+    const next = (current() + by + count()) % count()
     setCurrent(next)
     list.querySelectorAll<HTMLElement>('button')[next]?.focus()
   }
@@ -51,25 +57,83 @@ export function AccessibleOverlay(props: {
           <OverlayButton
             actor={actor}
             layout={props.layout}
-            tabbable={i() === current()}
+            tabbable={isTabbable(i())}
             move={move}
             focused={() => setCurrent(i())}
             act={props.act}
           />
         )}
       </For>
+      <Index each={props.regions}>
+        {(region, i) => (
+          <RegionButton
+            region={region()}
+            tabbable={isTabbable(actors().length + i)}
+            move={move}
+            focused={() => setCurrent(actors().length + i)}
+            act={props.act}
+          />
+        )}
+      </Index>
     </ul>
   )
 }
 
-function OverlayButton(props: {
-  actor: Actor
-  layout: Layout
+interface ButtonProps {
   tabbable: boolean
   move: (by: number) => void
   focused: () => void
-  act: (actor: Actor, x: number, y: number) => void
-}): JSX.Element {
+  act: (target: Target, x: number, y: number) => void
+}
+
+function openMenu(event: Event, props: ButtonProps, target: Target): void {
+  const { left, bottom } = (event.currentTarget as HTMLElement).getBoundingClientRect()
+  props.act(target, left, bottom)
+}
+
+function onKeyDown(event: KeyboardEvent, props: ButtonProps, target: Target): void {
+  if (event.key === 'ArrowDown') props.move(1)
+  else if (event.key === 'ArrowUp') props.move(-1)
+  else if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey))
+    openMenu(event, props, target)
+  else return
+  event.preventDefault()
+}
+
+/** A site has no inspector, so Enter opens its actions too. */
+function RegionButton(props: ButtonProps & { region: Region }): JSX.Element {
+  const { model } = useApp()
+  const target = (): Target => ({ kind: 'region', region: props.region })
+  const label = (): string => {
+    const run = model.run()
+    const tip = run && props.region.describe(run, model.player.shown().row)
+    return tip === undefined ? '' : [tip.heading, ...tip.lines].join(', ')
+  }
+  const style = (): JSX.CSSProperties => {
+    const { x, y, width, height } = props.region.label
+    return { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` }
+  }
+  return (
+    <li>
+      <button
+        type="button"
+        class="region"
+        data-site={props.region.of === 'site' ? props.region.id : undefined}
+        aria-label={label()}
+        aria-haspopup="menu"
+        tabindex={props.tabbable ? 0 : -1}
+        style={style()}
+        onFocus={props.focused}
+        onKeyDown={(event) => onKeyDown(event, props, target())}
+        onClick={(event) => {
+          if (event.detail === 0) openMenu(event, props, target())
+        }}
+      />
+    </li>
+  )
+}
+
+function OverlayButton(props: ButtonProps & { actor: Actor; layout: Layout }): JSX.Element {
   const { model } = useApp()
   const { kind, id } = props.actor
   const appearance = createMemo<NodeAppearance | undefined>(() => {
@@ -84,22 +148,18 @@ function OverlayButton(props: {
   const style = (): JSX.CSSProperties => {
     const { nodes, clients, nodeRadius } = props.layout
     const at = (kind === 'node' ? nodes : clients).get(id) ?? { x: 0, y: 0 }
-    const r = kind === 'node' ? nodeRadius + 4 : clientRadius
+    const r =
+      kind === 'node'
+        ? nodeRadius + 4
+        : clients.get(id)?.widthMax === clientDotPx
+          ? 6
+          : clientRadius
     return {
       left: `${at.x - r}px`,
       top: `${at.y - r}px`,
       width: `${2 * r}px`,
       height: `${2 * r}px`,
     }
-  }
-  const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === 'ArrowDown') props.move(1)
-    else if (event.key === 'ArrowUp') props.move(-1)
-    else if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {
-      const { left, bottom } = (event.currentTarget as HTMLElement).getBoundingClientRect()
-      props.act(props.actor, left, bottom)
-    } else return
-    event.preventDefault()
   }
   const isSelected = (): boolean => {
     const selection = model.selection()
@@ -118,7 +178,7 @@ function OverlayButton(props: {
         tabindex={props.tabbable ? 0 : -1}
         style={style()}
         onFocus={props.focused}
-        onKeyDown={onKeyDown}
+        onKeyDown={(event) => onKeyDown(event, props, props.actor)}
         onClick={(event) => {
           if (event.detail === 0) model.select(props.actor)
         }}

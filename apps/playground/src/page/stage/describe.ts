@@ -61,6 +61,8 @@ export function describe(
       const state = held && !cut ? texts.holding.state : tip.linkState(cut, cutBack)
       return { heading: linkName(run, from, to), lines: [state] }
     }
+    case 'region':
+      return target.region.describe(run, moment.row)
     case 'stage':
       return undefined
     default:

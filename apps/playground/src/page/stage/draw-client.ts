@@ -1,5 +1,5 @@
 import type { NodeStatus } from '../run/states.ts'
-import type { Point } from './geometry.ts'
+import { type ClientPlace, clientDotPx } from './geometry.ts'
 import type { CanvasTheme } from './canvas-theme.ts'
 
 /**
@@ -9,16 +9,16 @@ import type { CanvasTheme } from './canvas-theme.ts'
 export function drawClient(
   context: CanvasRenderingContext2D,
   { name, status }: { readonly name: string; readonly status: NodeStatus },
-  { x, y }: Point,
+  { x, y, widthMax = Number.POSITIVE_INFINITY }: ClientPlace,
   theme: CanvasTheme,
-  flags: { readonly isCrowded: boolean; readonly isHovered: boolean },
+  isHovered: boolean,
 ): void {
-  const { isCrowded, isHovered } = flags
+  const isCrowded = widthMax === clientDotPx
   context.font = `12px ${theme.mono}`
   context.textAlign = 'center'
   context.textBaseline = 'middle'
   context.lineWidth = 1
-  const width = isCrowded ? 8 : Math.max(28, context.measureText(name).width + 12)
+  const width = Math.min(widthMax, Math.max(28, context.measureText(name).width + 12))
   const half = isCrowded ? 4 : 11
   context.beginPath()
   context.roundRect(x - width / 2, y - half, width, 2 * half, half / 2)
@@ -29,7 +29,7 @@ export function drawClient(
   context.stroke()
   context.setLineDash([])
   context.fillStyle = status === 'down' ? theme.text3 : theme.text2
-  if (!isCrowded) context.fillText(name, x, y)
+  if (!isCrowded) context.fillText(name, x, y, width - 8)
   if (status !== 'paused') return
   context.fillStyle = theme.text
   context.fillRect(x - 4, y - half - 10, 3, 8)

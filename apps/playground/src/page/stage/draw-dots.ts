@@ -64,7 +64,7 @@ export function drawDotLabels(
   const labelled = [queues, flying].flatMap((some) => (some.length > labelledMax ? [] : some))
   const captions = new Captions(0, context.canvas.clientWidth)
   const labelledBroadcasts = new Set<string>()
-  for (const { x, y, flight, queued } of labelled) {
+  for (const { x, y, heading, flight, queued } of labelled) {
     const text =
       queued === undefined
         ? speaker.say(flight.glyph?.label ?? flight.name)
@@ -76,6 +76,12 @@ export function drawDotLabels(
     const candidates = [-16, 16, -32, 32, 0, -48, 48].flatMap((down) =>
       [x - width / 2, x + 12, x - width - 12].map((left) => [left, y + down] as const),
     )
+    // The label of a queue goes beside its link, where it does not cover the gate.
+    if (queued !== undefined)
+      candidates.unshift([
+        x - width / 2 - (width / 2 + 12) * Math.sin(heading),
+        y + 18 * Math.cos(heading),
+      ])
     captions.place(
       { text, look: 'message' },
       candidates.filter(([left, middle]) => !coversNode(layout, left, middle, width)),

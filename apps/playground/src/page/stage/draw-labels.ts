@@ -18,6 +18,8 @@ const small: Lines = { id: [-0.16, 14], role: [0.4, 11] }
 
 const largeFromPx = 40
 const mediumFromPx = 30
+const smallFromPx = 24
+const legiblePx = 9
 
 /** Writes the name of a node, its role, and its epoch or another note into its shape. */
 export function drawLabels(
@@ -28,6 +30,13 @@ export function drawLabels(
   theme: CanvasTheme,
 ): void {
   const isDown = status === 'down'
+  context.textAlign = 'center'
+  context.textBaseline = 'middle'
+  context.fillStyle = isDown ? theme.text2 : theme.text
+  if (r < smallFromPx) {
+    drawName(context, name, at, r, theme)
+    return
+  }
   const lines = r >= largeFromPx ? large : r >= mediumFromPx ? medium : small
   const write = (
     text: string,
@@ -39,18 +48,38 @@ export function drawLabels(
     context.font = `${weight} ${size}px ${fontFamily}`
     const room = roomAt(summary?.shape, r, Math.abs(y) + size / 3)
     const width = context.measureText(text).width
-    if (width > room) context.font = `${weight} ${(size * room) / width}px ${fontFamily}`
-    context.fillText(text, at.x, at.y + y)
+    const fitted = Math.max(legiblePx, (size * room) / width)
+    if (width > room) context.font = `${weight} ${fitted}px ${fontFamily}`
+    context.fillText(text, at.x, at.y + y, room + 4)
   }
-  context.textAlign = 'center'
-  context.textBaseline = 'middle'
-  context.fillStyle = isDown ? theme.text2 : theme.text
-  write(name, lines.id, theme.mono, 600)
+  context.font = `600 ${legiblePx}px ${theme.mono}`
+  const nameY = lines.id[0] * r
+  const isOnLid = summary?.shape === 'drum' && r <= mediumFromPx
+  if (!isOnLid && context.measureText(name).width <= roomAt(summary?.shape, r, 3 - nameY))
+    write(name, lines.id, theme.mono, 600)
+  else drawName(context, name, { x: at.x, y: at.y + nameY }, r, theme)
   context.fillStyle = theme.text2
   const state = summary === undefined ? texts.stage.starting : texts.stage.state.down
   write(isDown ? state : role, lines.role, theme.sans)
   if (!isDown && summary?.note !== undefined && lines.note !== undefined)
     write(note, lines.note, theme.mono)
+}
+
+/** Writes a name that may be wider than its node. An outline keeps it legible where it crosses the rim. */
+function drawName(
+  context: CanvasRenderingContext2D,
+  name: string,
+  { x, y }: Point,
+  r: number,
+  theme: CanvasTheme,
+): void {
+  context.font = `600 ${name.length <= 3 && r >= 14 ? 12 : 10}px ${theme.sans}`
+  const widthMax = 2 * r + 12
+  context.strokeStyle = theme.panel
+  context.lineJoin = 'round'
+  context.lineWidth = 3
+  if (name.length > 3) context.strokeText(name, x, y, widthMax)
+  context.fillText(name, x, y, widthMax)
 }
 
 /** The width inside of a shape at a distance from its middle line. */

@@ -3,7 +3,7 @@ import { type Link, linkKey, healthyLink } from '../run/states.ts'
 import { texts } from '../texts.ts'
 import { type Curve, cutCurve, headingOn, pointOn } from './geometry.ts'
 import type { CanvasTheme } from './canvas-theme.ts'
-import { gateAt, type Route, type Routes } from './scene.ts'
+import { gateAt, type Route } from './scene.ts'
 
 const gapPx = 11
 
@@ -12,7 +12,7 @@ export function drawLinks(
   context: CanvasRenderingContext2D,
   run: Run,
   row: number,
-  routes: Routes,
+  routes: readonly Route[],
   theme: CanvasTheme,
   hovered: Route | undefined,
 ): void {
@@ -20,7 +20,7 @@ export function drawLinks(
   context.strokeStyle = theme.line
   context.lineWidth = 1
   context.beginPath()
-  for (const route of routes.betweenNodes()) {
+  for (const route of routes) {
     const link = run.states.link(route.from, route.to, row)
     const isHovered = hovered?.from === route.from && hovered.to === route.to
     if (link !== healthyLink || isHovered) special.push([route, link, isHovered])

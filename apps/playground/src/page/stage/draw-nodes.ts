@@ -18,6 +18,7 @@ export function drawNode(
   const at = layout.nodes.get(appearance.id)
   if (at === undefined) return
   const down = appearance.status === 'down'
+  const { isCompact = false } = layout
   const r = radiusOf(appearance, layout)
   const colour = down
     ? theme.text3
@@ -26,18 +27,19 @@ export function drawNode(
   if (flags.selected || flags.hovered) {
     context.strokeStyle = flags.selected ? theme.text : theme.text3
     context.lineWidth = flags.selected ? 2 : 1
-    outline(context, appearance.summary?.shape, at, r + 13)
+    outline(context, appearance.summary?.shape, at, r + (isCompact ? 7 : 13))
     context.stroke()
   }
   if (!down && appearance.timerLeft !== undefined)
-    drawTimer(context, at, r + 8, appearance.timerLeft, theme)
+    drawTimer(context, at, r + (isCompact ? 4.5 : 8), appearance.timerLeft, theme)
   if (flags.bare !== true) drawLabels(context, appearance, at, r, theme)
   if (appearance.status === 'paused') drawPause(context, at, r, theme)
+  if (!down && Math.abs(appearance.clockOffset) >= clockOffShown)
+    drawClock(context, appearance.clockOffset, at, r, theme)
+  if (isCompact) return
   if (appearance.summary?.log !== undefined)
     drawLog(context, appearance.summary.log, at, r, colour, theme, down)
   if (!down && appearance.unsynced > 0) drawDiskQueue(context, appearance.unsynced, at, r, theme)
-  if (!down && Math.abs(appearance.clockOffset) >= clockOffShown)
-    drawClock(context, appearance.clockOffset, at, r, theme)
 }
 
 function radiusOf(appearance: NodeAppearance, layout: Layout): number {

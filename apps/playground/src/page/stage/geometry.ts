@@ -5,13 +5,35 @@ export interface Point {
   readonly y: number
 }
 
+export interface Rect extends Point {
+  readonly width: number
+  readonly height: number
+}
+
+/** The size of a canvas, and the height of the strip at its top that a button needs. */
+export interface Space {
+  readonly width: number
+  readonly height: number
+  readonly top: number
+}
+
+/** The middle of a client's label. */
+export interface ClientPlace extends Point {
+  /** With `clientDotPx`, the client is a dot without a name. */
+  readonly widthMax?: number
+}
+
+export const clientDotPx = 8
+
 /** The positions of all participants in the cluster view, in CSS pixels. */
 export interface Layout {
   readonly width: number
   readonly height: number
   readonly nodeRadius: number
+  /** Whether the nodes have no room for their logs and disks. */
+  readonly isCompact?: boolean
   readonly nodes: ReadonlyMap<NodeId, Point>
-  readonly clients: ReadonlyMap<NodeId, Point>
+  readonly clients: ReadonlyMap<NodeId, ClientPlace>
 }
 
 /** A quadratic Bézier curve. */
@@ -24,6 +46,8 @@ export interface Curve {
 const ringMax = 9
 const narrowPx = 480
 const clientRadius = 14
+/** The height that a client needs to have its name shown. */
+const clientPitchPx = 34
 /** The margin around a node for its timer, its log bar and the rim. */
 const nodeMargin = 40
 /** The ring's aspect ratio, if its nodes fit. */
@@ -57,8 +81,48 @@ export function layOut(
     nodes: isRing ? ring(nodes, centre, radiusX, radiusY) : grid(nodes, centre, nodeRadius),
     clients: isCornered
       ? corners(clients, width, height)
-      : rim(clients, centre, rimX, height / 2 - 40),
+      : rim(clients, centre, rimX, height / 2 - 40, clients.length * clientPitchPx > 2 * height),
   }
+}
+
+/** The same layout further down. */
+export function lowered(layout: Layout, by: number): Layout {
+  const moved = <T extends Point>(places: ReadonlyMap<NodeId, T>): Map<NodeId, T> =>
+    new Map(Array.from(places, ([id, at]) => [id, { ...at, y: at.y + by }]))
+  const { height, nodes, clients } = layout
+  return { ...layout, height: height + by, nodes: moved(nodes), clients: moved(clients) }
+}
+
+/** Whether participants cover each other or leave the canvas. Clients count with the width of a usual name. */
+export function isTangled(
+  { width, height, nodeRadius, nodes, clients }: Layout,
+  hasLogs: boolean,
+): boolean {
+  // A node is a disc. A client, and the log below a node, are rectangles.
+  const shapes = [
+    ...Array.from(nodes.values(), (at) => ({ ...at, r: nodeRadius + 6, dx: 0, dy: 0 })),
+    ...Array.from(hasLogs ? nodes.values() : [], ({ x, y }) => ({
+      x,
+      y: y + nodeRadius + 18,
+      r: 0.1,
+      dx: nodeRadius,
+      dy: 3,
+    })),
+    ...Array.from(clients.values(), ({ widthMax, ...at }) => {
+      const isDot = widthMax === clientDotPx
+      return { ...at, r: 0.1, dx: isDot ? 4 : 38, dy: isDot ? 4 : 11 }
+    }),
+  ]
+  return shapes.some(
+    (a, i) =>
+      Math.min(a.x, width - a.x) < a.r + a.dx ||
+      Math.min(a.y, height - a.y) < a.r + a.dy ||
+      shapes.slice(i + 1).some((b) => {
+        const apartX = Math.max(0, Math.abs(a.x - b.x) - a.dx - b.dx)
+        const apartY = Math.max(0, Math.abs(a.y - b.y) - a.dy - b.dy)
+        return Math.hypot(apartX, apartY) < a.r + b.r
+      }),
+  )
 }
 
 /** An ellipse's perimeter, accurate to a few percent. */
@@ -130,8 +194,9 @@ function rim(
   centre: Point,
   radiusX: number,
   radiusY: number,
-): Map<NodeId, Point> {
-  const positions = new Map<NodeId, Point>()
+  areDots: boolean,
+): Map<NodeId, ClientPlace> {
+  const positions = new Map<NodeId, ClientPlace>()
   const right = Math.ceil(ids.length / 2)
   ids.forEach((id, i) => {
     const onRight = i < right
@@ -142,6 +207,7 @@ function rim(
     positions.set(id, {
       x: centre.x + (onRight ? 1 : -1) * radiusX * Math.cos(angle * 0.6),
       y: centre.y + radiusY * Math.sin(angle),
+      ...(areDots && { widthMax: clientDotPx }),
     })
   })
   return positions
@@ -160,9 +226,11 @@ export function curveBetween(layout: Layout, from: NodeId, to: NodeId): Curve | 
     x: (a.x + b.x) / 2 - (dy / distance) * bow,
     y: (a.y + b.y) / 2 + (dx / distance) * bow,
   }
-  const startGap = (layout.nodes.has(from) ? layout.nodeRadius + 12 : clientRadius) / distance
-  const endGap = (layout.nodes.has(to) ? layout.nodeRadius + 12 : clientRadius) / distance
-  return cutCurve({ from: a, control, to: b }, startGap, 1 - endGap)
+  const nodeGap = layout.nodeRadius + (layout.isCompact === true ? 6 : 12)
+  const gapAt = (id: NodeId): number => (layout.nodes.has(id) ? nodeGap : clientRadius)
+  // Between close neighbours a piece of the curve must remain.
+  const length = Math.max(distance, (gapAt(from) + gapAt(to)) / 0.9)
+  return cutCurve({ from: a, control, to: b }, gapAt(from) / length, 1 - gapAt(to) / length)
 }
 
 /** The point at a curve parameter from 0 to 1. */

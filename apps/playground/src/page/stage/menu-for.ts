@@ -65,6 +65,12 @@ export function menuFor(model: Model, view: View, target: Target): MenuContent |
           { ...operate, hasSeparator: true },
         ],
       }
+    case 'region': {
+      const { region } = target
+      const actions = toItems(model, region.actions(run, row))
+      const others = [{ ...operate, hasSeparator: true }, ...additions(model), ...everywhere]
+      return { label: region.describe(run, row).heading, items: [...actions, ...others] }
+    }
     case 'stage':
       return { label: '', items: [operate, ...additions(model), ...everywhere] }
     default:

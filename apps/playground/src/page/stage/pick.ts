@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/process'
 import { distanceTo, type Layout, type Point } from './geometry.ts'
-import type { Dot, Route, Routes } from './scene.ts'
+import type { Region } from './grouping.ts'
+import type { Dot, Route } from './scene.ts'
 
 /** The thing under the pointer. */
 export type Target =
@@ -8,6 +9,7 @@ export type Target =
   | { readonly kind: 'client'; readonly id: NodeId }
   | { readonly kind: 'message'; readonly dot: Dot }
   | { readonly kind: 'link'; readonly route: Route }
+  | { readonly kind: 'region'; readonly region: Region }
   | { readonly kind: 'stage' }
 
 const dotReach = 11
@@ -15,17 +17,31 @@ const linkReach = 7
 const clientReach = 18
 
 /** Finds the nearest thing to a point. Messages come first, because they move above everything else. */
-export function pick(point: Point, layout: Layout, dots: readonly Dot[], routes: Routes): Target {
+export function pick(
+  point: Point,
+  layout: Layout,
+  dots: readonly Dot[],
+  routes: readonly Route[],
+  regions: readonly Region[],
+): Target {
   const dot = nearest(dots, (each) => Math.hypot(each.x - point.x, each.y - point.y), dotReach)
   if (dot !== undefined) return { kind: 'message', dot }
   for (const [id, at] of layout.nodes)
     if (Math.hypot(at.x - point.x, at.y - point.y) <= layout.nodeRadius + 4)
       return { kind: 'node', id }
-  for (const [id, at] of layout.clients)
-    if (Math.hypot(at.x - point.x, at.y - point.y) <= clientReach) return { kind: 'client', id }
-  const route = nearest(routes.betweenNodes(), (each) => distanceTo(each.curve, point), linkReach)
+  const client = nearest(
+    [...layout.clients],
+    ([, at]) => Math.hypot(at.x - point.x, at.y - point.y),
+    clientReach,
+  )
+  if (client !== undefined) return { kind: 'client', id: client[0] }
+  const route = nearest(routes, (each) => distanceTo(each.curve, point), linkReach)
   if (route !== undefined) return { kind: 'link', route }
-  return { kind: 'stage' }
+  const region = regions.find(
+    ({ area: { x, y, width, height } }) =>
+      point.x >= x && point.x <= x + width && point.y >= y && point.y <= y + height,
+  )
+  return region === undefined ? { kind: 'stage' } : { kind: 'region', region }
 }
 
 function nearest<T>(

@@ -91,6 +91,6 @@ export class PointerHandler {
     const { select } = this.#model
     if (target.kind === 'node' || target.kind === 'client') select(target)
     else if (target.kind === 'message') select({ kind: 'message', row: target.dot.flight.row })
-    else if (target.kind === 'stage') select(undefined)
+    else if (target.kind !== 'link') select(undefined)
   }
 }

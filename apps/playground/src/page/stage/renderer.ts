@@ -10,22 +10,34 @@ import { drawLinks } from './draw-links.ts'
 import { drawNode } from './draw-nodes.ts'
 import { appearanceAt } from './appearance.ts'
 import { drawHighlights } from './draw-highlights.ts'
-import { type Layout, layOut, type Point } from './geometry.ts'
+import { isTangled, type Layout, layOut, lowered, type Point, type Space } from './geometry.ts'
+import type { Grouping } from './grouping.ts'
 import { fitCanvas } from './canvas.ts'
 import { type CanvasTheme, readCanvasTheme } from './canvas-theme.ts'
 import { pick, type Target } from './pick.ts'
-import { type Dot, dotsAt, Routes } from './scene.ts'
+import { type Dot, dotsAt, type Route, Routes } from './scene.ts'
 
-const crowdedPx = 34
+/** How far from the right edge the button that adds a node can cover a client's label. */
+const buttonReachPx = 160
+
+let loadedGroup: ((run: Run, row: number, space: Space) => Grouping) | undefined
 
 /** Renders the cluster view on a canvas, and hit-tests it. */
 export class StageRenderer {
   hovered: Target = { kind: 'stage' }
   layout: Layout = layOut(0, 0, [], [])
+  grouping: Grouping | undefined
   #routes: Routes = new Routes(this.layout)
   #theme: CanvasTheme = readCanvasTheme()
   #dots: readonly Dot[] = []
-  #participantsKey = ''
+  #shownRoutes: readonly Route[] = []
+  #key = ''
+  #loading: Promise<void> | undefined
+  readonly #redraw: () => void
+
+  constructor(redraw: () => void) {
+    this.#redraw = redraw
+  }
 
   /** Reads the theme's colours again. */
   recolour(): void {
@@ -36,18 +48,20 @@ export class StageRenderer {
    * Places all participants again if the size or the participants have changed, and returns whether
    * that happened.
    */
-  arrange(run: Run, row: number, width: number, height: number): boolean {
+  arrange(run: Run, row: number, space: Space): boolean {
     const clients = clientsAt(run, row)
     const nodes = run.nodesAt(row)
-    const participantsKey = `${nodes.join()}|${clients.join()}`
-    if (
-      participantsKey === this.#participantsKey &&
-      width === this.layout.width &&
-      height === this.layout.height
-    )
-      return false
-    this.#participantsKey = participantsKey
-    this.layout = layOut(width, height, nodes, clients)
+    const { sites = {} } = run.header.scenario
+    const hasLogs = run.logs.all.size > 0
+    const key = JSON.stringify([nodes, clients, sites, hasLogs, space])
+    if (key === this.#key) return false
+    this.#key = key
+    const ring = this.#ring(nodes, clients, space)
+    const needsBoxes =
+      space.width > 0 && (Object.keys(sites).length > 0 || isTangled(ring, hasLogs))
+    if (needsBoxes && loadedGroup === undefined) this.#loadGroup()
+    this.grouping = needsBoxes ? loadedGroup?.(run, row, space) : undefined
+    this.layout = this.grouping?.layout ?? ring
     this.#routes = new Routes(this.layout)
     return true
   }
@@ -65,13 +79,20 @@ export class StageRenderer {
     const { hovered } = this
     this.#dots = dotsAt(run, moment, this.#routes)
     const link = hovered.kind === 'link' ? hovered.route : undefined
+    const routes = this.#routes.betweenNodes()
+    this.#shownRoutes = this.grouping?.shown(run, moment.row, routes) ?? routes
+    const region = hovered.kind === 'region' ? hovered.region : undefined
+    this.grouping?.draw(context, run, moment.row, theme, region)
     drawHighlights(context, run, moment.row, highlighted, {
       layout: this.layout,
       routes: this.#routes,
       theme,
     })
-    drawLinks(context, run, moment.row, this.#routes, theme, link)
-    this.#drawClients(context, run, moment.row, hovered.kind === 'client' ? hovered.id : undefined)
+    drawLinks(context, run, moment.row, this.#shownRoutes, theme, link)
+    for (const [id, at] of this.layout.clients) {
+      const client = { name: speakerOf(run).name(id), status: run.statusAt(id, moment.row) }
+      drawClient(context, client, at, theme, hovered.kind === 'client' && hovered.id === id)
+    }
     for (const id of this.layout.nodes.keys())
       drawNode(context, appearanceAt(run, id, moment), this.layout, theme, {
         selected: selection?.kind === 'node' && selection.id === id,
@@ -88,29 +109,31 @@ export class StageRenderer {
   }
 
   pick(point: Point): Target {
-    return pick(point, this.layout, this.#dots, this.#routes)
+    return pick(point, this.layout, this.#dots, this.#shownRoutes, this.grouping?.regions ?? [])
   }
 
-  /** Draws clients with their names, or as dots if crowded. */
-  #drawClients(
-    context: CanvasRenderingContext2D,
-    run: Run,
-    row: number,
-    hovered: NodeId | undefined,
-  ): void {
-    const { clients, height } = this.layout
-    const isCrowded = clients.size * crowdedPx > 2 * height
-    for (const [id, at] of clients) {
-      drawClient(
-        context,
-        { name: speakerOf(run).name(id), status: run.statusAt(id, row) },
-        at,
-        this.#theme,
-        {
-          isCrowded,
-          isHovered: hovered === id,
-        },
-      )
-    }
+  /** The ring, below the button if a client would be behind it. */
+  #ring(
+    nodes: readonly NodeId[],
+    clients: readonly NodeId[],
+    { width, height, top }: Space,
+  ): Layout {
+    const whole = layOut(width, height, nodes, clients)
+    const isCovered = [...whole.clients.values()].some(
+      ({ x, y }) => top > 0 && y < top + 12 && x > width - buttonReachPx,
+    )
+    return isCovered ? lowered(layOut(width, height - top, nodes, clients), top) : whole
+  }
+
+  /** The ring stands in until the code for boxes has arrived, and for good if it cannot be loaded. */
+  #loadGroup(): void {
+    this.#loading ??= import('./sites/group.ts').then(
+      ({ group }) => {
+        loadedGroup = group
+        this.#key = ''
+        this.#redraw()
+      },
+      () => {},
+    )
   }
 }

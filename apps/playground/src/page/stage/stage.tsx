@@ -4,6 +4,7 @@ import { canChangeMembers } from '../app/members.ts'
 import { Menu, type PositionedMenu } from '../parts/menu.tsx'
 import { PaintedCanvas } from '../parts/painted-canvas.tsx'
 import type { Layout } from './geometry.ts'
+import type { Region } from './grouping.ts'
 import { Members } from './members.tsx'
 import { menuFor } from './menu-for.ts'
 import { AccessibleOverlay } from './accessible-overlay.tsx'
@@ -12,11 +13,15 @@ import { StageRenderer } from './renderer.ts'
 import { PointerHandler } from './pointer-handler.ts'
 import { Tooltip, type PositionedTip } from './tooltip.tsx'
 
+/** The strip that `.members` takes, less the margin of the boxes. */
+const buttonStripPx = 26
+
 /** The participants and their messages, on a canvas below a DOM overlay. */
 export function Stage(): JSX.Element {
   const { model, view, guide } = useApp()
-  const renderer = new StageRenderer()
+  const renderer = new StageRenderer(() => model.frames.request())
   const [layout, setLayout] = createSignal<Layout>()
+  const [regions, setRegions] = createSignal<readonly Region[]>([])
   const [tip, setTip] = createSignal<PositionedTip>()
   const [menu, setMenu] = createSignal<PositionedMenu>()
   const act = (target: Target, x: number, y: number): void => {
@@ -30,10 +35,13 @@ export function Stage(): JSX.Element {
   createEffect(on(model.player.shown, () => pointer.refresh(), { defer: true }))
   const paint = (canvas: HTMLCanvasElement): void => {
     const run = model.run()
-    const { clientWidth, clientHeight } = canvas
+    const { clientWidth: width, clientHeight: height } = canvas
+    const top = hasMembersButton() ? buttonStripPx : 0
     const { row } = model.player.moment
-    if (run !== undefined && renderer.arrange(run, row, clientWidth, clientHeight))
+    if (run !== undefined && renderer.arrange(run, row, { width, height, top })) {
       setLayout(renderer.layout)
+      setRegions(renderer.grouping?.regions ?? [])
+    }
     const highlighted = view.screen() === 'lesson' ? guide.targets() : []
     renderer.draw(canvas, run, model.player.moment, model.selection(), highlighted)
   }
@@ -50,7 +58,9 @@ export function Stage(): JSX.Element {
         onContextMenu={(event) => pointer.openMenu(event)}
       >
         <PaintedCanvas paint={paint} recolour={() => renderer.recolour()} />
-        <Show when={layout()}>{(placed) => <AccessibleOverlay layout={placed()} act={act} />}</Show>
+        <Show when={layout()}>
+          {(placed) => <AccessibleOverlay layout={placed()} regions={regions()} act={act} />}
+        </Show>
         <Show when={tip()}>{(tooltip) => <Tooltip tooltip={tooltip()} />}</Show>
         <Show when={menu()}>{(at) => <Menu at={at()} close={() => setMenu(undefined)} />}</Show>
       </div>
