@@ -138,8 +138,3 @@ export function holdActions(run: Run, from: NodeId, to: NodeId, row: number): re
   const title = texts.holding[what](participantName(run, from), participantName(run, to))
   return [action(title, { do: what, from, to })]
 }
-
-/** Crashes a node that runs, and restarts one that does not. */
-export function crashOrRestart(run: Run, id: NodeId, row: number): Fault {
-  return run.statusAt(id, row) === 'down' ? { do: 'restart', node: id } : { do: 'crash', node: id }
-}

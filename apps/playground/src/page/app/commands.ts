@@ -1,7 +1,6 @@
 import { playsRecordings } from './address.ts'
 import { texts } from '../texts.ts'
 import type { App } from './context.ts'
-import { crashOrRestart } from './actions.ts'
 import { openConsole, openLessonSearch, openRules, openSearch } from './focus.ts'
 import { bookmarkRun } from './branches.ts'
 import { goToMark, goToNodeEvent, goToSentence, goToStop, goToViolation } from './navigation.ts'
@@ -116,5 +115,8 @@ function crashSelected({ model }: App): void {
   const selection = model.selection()
   const isParticipant = selection?.kind === 'node' || selection?.kind === 'client'
   if (run === undefined || !isParticipant) model.notices.show(texts.do.selectFirst)
-  else void model.fault(crashOrRestart(run, selection.id, model.player.moment.row))
+  else {
+    const isDown = run.statusAt(selection.id, model.player.moment.row) === 'down'
+    void model.fault({ do: isDown ? 'restart' : 'crash', node: selection.id })
+  }
 }

@@ -10,15 +10,10 @@ export interface MemberAction {
   readonly run: () => void
 }
 
-/** Whether the run's lab supports membership changes. */
-export function canChangeMembers(model: Model): boolean {
-  return model.run()?.next !== undefined
-}
-
 /** The name of the node that can join now; `undefined` where none can. */
 export function joiningNode(model: Model): NodeId | undefined {
   const run = model.run()
-  if (run === undefined || !canChangeMembers(model)) return undefined
+  if (run === undefined) return undefined
   const isFull = run.header.world === 'live' && run.nodesAt(run.length).length >= liveNodesMax
   return isFull ? undefined : run.next
 }
@@ -31,7 +26,7 @@ export function changeRow(model: Model, run: Run): number {
 /** The actions on a node's membership. */
 export function memberActions(model: Model, node: NodeId): readonly MemberAction[] {
   const run = model.run()
-  if (run === undefined || !canChangeMembers(model)) return []
+  if (run?.next === undefined) return []
   const row = changeRow(model, run)
   if (!run.nodesAt(row).includes(node)) return []
   const action = (title: string, change: MemberChange): MemberAction => ({

@@ -4,7 +4,8 @@ import type { Moment } from '../app/player.ts'
 import type { Run } from '../run/run.ts'
 import { participantName, translateLabel } from '../translate-run.ts'
 import { translateName, texts } from '../texts.ts'
-import type { NodeAppearance } from './appearance.ts'
+import { describeClient, nodeLabelOf } from './accessible-name.ts'
+import { appearanceAt, type NodeAppearance } from './appearance.ts'
 import type { Target } from './pick.ts'
 
 /** The content of a tooltip: a heading and a few lines. */
@@ -14,22 +15,17 @@ export interface Tip {
 }
 
 /** Describes the thing under the pointer. */
-export function describe(
-  target: Target,
-  run: Run,
-  moment: Moment,
-  appearance: (id: string) => NodeAppearance,
-): Tip | undefined {
+export function describe(target: Target, run: Run, moment: Moment): Tip | undefined {
   const { tip } = texts
   switch (target.kind) {
     case 'node':
-      return describeNode(appearance(target.id), run, moment)
+      return describeNode(appearanceAt(run, target.id, moment), run, moment)
     case 'client': {
       const operation = run.operations.findLast(
         ({ client, invokedAt }) => client === target.id && invokedAt <= moment.at,
       )
       const { id } = target
-      const heading = describeClient(appearance(id))
+      const heading = describeClient(appearanceAt(run, id, moment))
       const use = id === personId ? [tip.you] : id === finalReaderId ? [tip.final] : []
       return {
         heading,
@@ -91,18 +87,4 @@ function describeNode(appearance: NodeAppearance, run: Run, moment: Moment): Tip
       lines.push(tip.timer(translateName('timer', name), dueAt - moment.at))
   if (appearance.clockOffset !== 0) lines.push(tip.clockOff(appearance.clockOffset))
   return { heading: nodeLabelOf(appearance), lines }
-}
-
-/** The name, role and note of a node, or its name and that it is down. */
-export function nodeLabelOf({ name, status, summary, role, note }: NodeAppearance): string {
-  const { stage } = texts
-  const isStarting = summary === undefined && status === 'up'
-  const state = isStarting ? stage.starting : stage.state[status]
-  if (summary === undefined) return stage.node(name, stage.starting, '', state)
-  return stage.node(name, role, note, state)
-}
-
-/** The name of a client, and whether it runs. */
-export function describeClient({ name, status }: NodeAppearance): string {
-  return texts.stage.client(name, texts.stage.state[status])
 }

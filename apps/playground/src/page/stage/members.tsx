@@ -1,3 +1,4 @@
+import '../styles/members.css'
 import Plus from 'lucide-solid/icons/plus'
 import type { JSX } from 'solid-js'
 import { useApp } from '../app/context.ts'

@@ -1,6 +1,5 @@
 import type { Model } from '../app/model.ts'
-import { describe, type Tip } from './describe.ts'
-import { appearanceAt } from './appearance.ts'
+import type { Tip } from './describe.ts'
 import type { Target } from './pick.ts'
 import type { StageRenderer } from './renderer.ts'
 import { pointerPosition, type PositionedTip } from './tooltip.tsx'
@@ -14,6 +13,7 @@ const longPressMs = 500
 export class PointerHandler {
   readonly #model: Model
   readonly #renderer: StageRenderer
+  readonly #describe: (target: Target) => Tip | undefined
   readonly #showTip: (tooltip: PositionedTip | undefined) => void
   readonly #act: (target: Target, x: number, y: number) => void
   #position: ReturnType<typeof pointerPosition> | undefined
@@ -22,11 +22,13 @@ export class PointerHandler {
   constructor(
     model: Model,
     renderer: StageRenderer,
+    describe: (target: Target) => Tip | undefined,
     showTip: (tooltip: PositionedTip | undefined) => void,
     act: (target: Target, x: number, y: number) => void,
   ) {
     this.#model = model
     this.#renderer = renderer
+    this.#describe = describe
     this.#showTip = showTip
     this.#act = act
   }
@@ -79,12 +81,6 @@ export class PointerHandler {
   #hover(target: Target): void {
     this.#renderer.hovered = target
     this.#model.frames.request()
-  }
-
-  #describe(target: Target): Tip | undefined {
-    const run = this.#model.run()
-    const { moment } = this.#model.player
-    return run && describe(target, run, moment, (id) => appearanceAt(run, id, moment))
   }
 
   #select(target: Target): void {

@@ -20,6 +20,9 @@ import { type Dot, dotsAt, type Route, Routes } from './scene.ts'
 /** How far from the right edge the button that adds a node can cover a client's label. */
 const buttonReachPx = 160
 
+/** A small ring stays even if a log touches a node, because packing would hide the logs. */
+const smallRingMax = 5
+
 let loadedGroup: ((run: Run, row: number, space: Space) => Grouping) | undefined
 
 /** Renders the cluster view on a canvas, and hit-tests it. */
@@ -52,7 +55,7 @@ export class StageRenderer {
     const clients = clientsAt(run, row)
     const nodes = run.nodesAt(row)
     const { sites = {} } = run.header.scenario
-    const hasLogs = run.logs.all.size > 0
+    const hasLogs = run.logs.all.size > 0 && nodes.length > smallRingMax
     const key = JSON.stringify([nodes, clients, sites, hasLogs, space])
     if (key === this.#key) return false
     this.#key = key

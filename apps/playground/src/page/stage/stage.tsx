@@ -1,12 +1,12 @@
 import { createEffect, createSignal, type JSX, on, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { canChangeMembers } from '../app/members.ts'
 import { Menu, type PositionedMenu } from '../parts/menu.tsx'
 import { PaintedCanvas } from '../parts/painted-canvas.tsx'
+import { texts } from '../texts.ts'
+import type * as Controls from './controls.ts'
+import type { Tip } from './describe.ts'
 import type { Layout } from './geometry.ts'
 import type { Region } from './grouping.ts'
-import { Members } from './members.tsx'
-import { menuFor } from './menu-for.ts'
 import { AccessibleOverlay } from './accessible-overlay.tsx'
 import type { Target } from './pick.ts'
 import { StageRenderer } from './renderer.ts'
@@ -16,6 +16,18 @@ import { Tooltip, type PositionedTip } from './tooltip.tsx'
 /** The strip that `.members` takes, less the margin of the boxes. */
 const buttonStripPx = 26
 
+const [controls, setControls] = createSignal<typeof Controls>()
+let loading: Promise<void> | undefined
+
+/** Never rejects. A failure is reported when a menu is asked for. */
+function loadControls(): Promise<void> {
+  loading ??= import('./controls.ts').then(
+    (module) => void setControls(() => module),
+    () => {},
+  )
+  return loading
+}
+
 /** The participants and their messages, on a canvas below a DOM overlay. */
 export function Stage(): JSX.Element {
   const { model, view, guide } = useApp()
@@ -24,15 +36,26 @@ export function Stage(): JSX.Element {
   const [regions, setRegions] = createSignal<readonly Region[]>([])
   const [tip, setTip] = createSignal<PositionedTip>()
   const [menu, setMenu] = createSignal<PositionedMenu>()
-  const act = (target: Target, x: number, y: number): void => {
+  const act = async (target: Target, x: number, y: number): Promise<void> => {
     setTip(undefined)
-    const items = menuFor(model, view, target)
+    await loadControls()
+    const items = controls()?.menuFor(model, view, target)
     if (items !== undefined) setMenu({ ...items, x, y })
+    else if (controls() === undefined) model.notices.show(texts.challenge.notDownloaded, 'error')
   }
-  const hasMembersButton = (): boolean => view.screen() !== 'lesson' && canChangeMembers(model)
-  const pointer = new PointerHandler(model, renderer, setTip, act)
+  const describe = (target: Target): Tip | undefined => {
+    const run = model.run()
+    void loadControls()
+    return run && controls()?.describe(target, run, model.player.moment)
+  }
+  const hasMembersButton = (): boolean =>
+    view.screen() !== 'lesson' && model.run()?.next !== undefined
+  const pointer = new PointerHandler(model, renderer, describe, setTip, (...at) => void act(...at))
+  createEffect(() => {
+    if (view.screen() !== 'lesson') void loadControls()
+  })
   createEffect(on(guide.targets, () => model.frames.request(), { defer: true }))
-  createEffect(on(model.player.shown, () => pointer.refresh(), { defer: true }))
+  createEffect(on([model.player.shown, controls], () => pointer.refresh(), { defer: true }))
   const paint = (canvas: HTMLCanvasElement): void => {
     const run = model.run()
     const { clientWidth: width, clientHeight: height } = canvas
@@ -59,13 +82,19 @@ export function Stage(): JSX.Element {
       >
         <PaintedCanvas paint={paint} recolour={() => renderer.recolour()} />
         <Show when={layout()}>
-          {(placed) => <AccessibleOverlay layout={placed()} regions={regions()} act={act} />}
+          {(placed) => (
+            <AccessibleOverlay
+              layout={placed()}
+              regions={regions()}
+              act={(...at) => void act(...at)}
+            />
+          )}
         </Show>
         <Show when={tip()}>{(tooltip) => <Tooltip tooltip={tooltip()} />}</Show>
         <Show when={menu()}>{(at) => <Menu at={at()} close={() => setMenu(undefined)} />}</Show>
       </div>
-      <Show when={hasMembersButton()}>
-        <Members />
+      <Show when={hasMembersButton() && controls()} keyed>
+        {({ Members }) => <Members />}
       </Show>
     </>
   )

@@ -1,3 +1,4 @@
+import '../../styles/sites.css'
 import type { NodeId } from '@lockstep/process'
 import { clientsAt } from '../../run/participants.ts'
 import type { Run } from '../../run/run.ts'

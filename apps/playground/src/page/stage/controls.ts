@@ -1,0 +1,4 @@
+/** What the cluster view needs only once somebody points at it, or outside of lessons. */
+export { describe } from './describe.ts'
+export { Members } from './members.tsx'
+export { menuFor } from './menu-for.ts'
