@@ -55,6 +55,20 @@ describe('the picture of a run', () => {
     expect(dots(rows, 1e6).dots).toEqual([])
   })
 
+  it('lets the messages of a held link wait in a queue, however long they are held', () => {
+    const rows: readonly Row[] = [
+      { kind: 'send', node: 'n1', peer: 'n2', at: 0 },
+      { kind: 'hold', node: 'n1', peer: 'n2', at: 1 },
+      ...Array.from({ length: 6 }, (): Row => ({ kind: 'send', node: 'n1', peer: 'n2', at: 2 })),
+      { kind: 'release', node: 'n1', peer: 'n2', at: 9e6 },
+      { kind: 'deliver', node: 'n2', peer: 'n1', at: 9e6, cause: 0 },
+    ]
+    const waiting = dots(rows, 1e5).dots
+    expect(waiting.map(({ queued }) => queued)).toEqual([7, undefined, undefined, undefined])
+    expect(new Set(waiting.map(({ x }) => x)).size).toBe(4)
+    expect(dots(rows, 8e6).dots).toEqual(waiting)
+  })
+
   it('keeps everyone on the stage', () => {
     fc.assert(
       fc.property(

@@ -11,6 +11,7 @@ export async function played(scenario: Scenario) {
   for (const message of page.messages) {
     if (message.type === 'rows') run.append(message.rows)
     if (message.type === 'summaries') run.summarize(message.changes)
+    if (message.type === 'nodes') run.setNodes(message.row, message.nodes, message.next)
     if (message.type === 'history') run.operations = message.operations
   }
   return { page, run, verdicts: judged.verdicts }
