@@ -9,7 +9,7 @@ import type { App } from './context.ts'
 import { copyLink } from './history.ts'
 import { changeRow, joiningNode, memberActions } from './members.ts'
 import type { Model } from './model.ts'
-import { newSeed, openExperiment, titleOf } from './scenarios.ts'
+import { openExperiment, setSeed, titleOf } from './scenarios.ts'
 
 /** All commands for the palette, with and without a key. */
 export function allCommands(app: App): readonly Command[] {
@@ -21,7 +21,7 @@ export function allCommands(app: App): readonly Command[] {
       ? []
       : [
           [labels.heal, [], () => void model.fault({ do: 'heal' })],
-          [labels.newSeed, [], () => newSeed(model)],
+          [labels.newSeed, [], () => setSeed(model)],
           ...actionsAt(run, model.player.moment.row).map(
             ({ title, faults }): Row => [title, [], () => void model.fault(...faults)],
           ),

@@ -15,7 +15,11 @@ export interface Role {
 export function roleSpans(run: Run, node: NodeId): readonly Span<Role>[] {
   const statuses = run.states.statuses.all.get(node)
   const summaries = run.summaries.all.get(node)
-  const changes = [statuses?.rows ?? [], summaries?.rows ?? [], run.nodeChangeRows]
+  const roleRows = summaries?.rows.filter((_, i) => {
+    const [before, now] = [summaries.values[i - 1], summaries.values[i]]
+    return before?.shape !== now?.shape || before?.epoch !== now?.epoch
+  })
+  const changes = [statuses?.rows ?? [], roleRows ?? [], run.nodeChangeRows]
   const rows = [...new Set(changes.flat())].sort((a, b) => a - b)
   const found: { from: number; to: number; value: Role }[] = []
   for (const row of rows) {
