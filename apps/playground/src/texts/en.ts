@@ -441,7 +441,8 @@ export const en = {
     title: 'How to use this page',
     first: 'What to do first',
     firstOn: {
-      experiment: 'Change a setting or add a fault. The experiment runs again at once, with new figures.',
+      experiment:
+        'Change a setting or add a fault. The experiment runs again at once, with new figures.',
       challenge:
         'Change the code, and press Try. If a run fails, step through it to the call that went wrong.',
       run: 'Choose an operation of the evidence, and step back from it to see how it came about.',

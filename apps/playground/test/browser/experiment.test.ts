@@ -27,12 +27,16 @@ class User {
   }
 
   choose(label: string, option: string) {
-    return this.#act(() => this.page.getByRole('combobox', { name: label, exact: true }).selectOption({ label: option }))
+    return this.#act(() =>
+      this.page.getByRole('combobox', { name: label, exact: true }).selectOption({ label: option }),
+    )
   }
 
   /** The numbers in a row of the figures, by column. */
   async figure(name: string): Promise<number[][]> {
-    const cells = await this.page.locator(`[data-testid=figures][aria-busy=false] [data-figure="${name}"] td`).allInnerTexts()
+    const cells = await this.page
+      .locator(`[data-testid=figures][aria-busy=false] [data-figure="${name}"] td`)
+      .allInnerTexts()
     return cells.map(numbersIn)
   }
 
@@ -81,19 +85,24 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
     })
   }
 
-  question('what does a write cost with two of five nodes 80 ms away, and when that site goes dark?', async (user, page) => {
-    await user.press('5', 'radio')
-    await user.press('Add a site')
-    await expect.poll(() => page.getByLabel('Nodes in west').inputValue(), patiently).toBe('2')
-    // The leader of this seed is in the west: one round trip from the client, and one to a majority.
-    await expect.poll(async () => (await user.figure('put'))[0]?.[0], patiently).toBeGreaterThan(320)
-    await user.press('Add a fault')
-    await user.choose('Target', 'Site west')
-    await page.getByTestId('fault').getByText('Site west crashes').waitFor()
-    await expect.poll(async () => (await user.figure('put'))[0]?.[0], patiently).toBeLessThan(10)
-    expect(await user.figure('leaders')).toEqual([[1]])
-    expect(await user.reasons.innerText()).toMatch(/Linearizable[^]*Progress was not judged/)
-  })
+  question(
+    'what does a write cost with two of five nodes 80 ms away, and when that site goes dark?',
+    async (user, page) => {
+      await user.press('5', 'radio')
+      await user.press('Add a site')
+      await expect.poll(() => page.getByLabel('Nodes in west').inputValue(), patiently).toBe('2')
+      // The leader of this seed is in the west: one round trip from the client, and one to a majority.
+      await expect
+        .poll(async () => (await user.figure('put'))[0]?.[0], patiently)
+        .toBeGreaterThan(320)
+      await user.press('Add a fault')
+      await user.choose('Target', 'Site west')
+      await page.getByTestId('fault').getByText('Site west crashes').waitFor()
+      await expect.poll(async () => (await user.figure('put'))[0]?.[0], patiently).toBeLessThan(10)
+      expect(await user.figure('leaders')).toEqual([[1]])
+      expect(await user.reasons.innerText()).toMatch(/Linearizable[^]*Progress was not judged/)
+    },
+  )
 
   question('how do latency and messages change from three to seven nodes?', async (user, page) => {
     await user.press('Vary one setting')
@@ -137,9 +146,17 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
     await page.locator('[data-node=r5]').waitFor()
     for (const count of [1, 2]) {
       await user.press('Add a fault')
-      await page.getByTestId('fault').nth(count - 1).getByLabel('Lasts').waitFor()
+      await page
+        .getByTestId('fault')
+        .nth(count - 1)
+        .getByLabel('Lasts')
+        .waitFor()
       await user.type('Lasts', '10')
-      await page.getByTestId('fault').nth(count - 1).getByText('6 s – 6.01 s').waitFor()
+      await page
+        .getByTestId('fault')
+        .nth(count - 1)
+        .getByText('6 s – 6.01 s')
+        .waitFor()
     }
     expect(await page.getByTestId('fault').allInnerTexts()).toEqual([
       expect.stringMatching(/1 crashes/),
@@ -167,40 +184,57 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
     await expect.poll(async () => (await user.figure('failed'))[1], patiently).toEqual([0, 0])
     const [[rolledBack = 0] = []] = await user.figure('failed')
     expect(rolledBack).toBeGreaterThan(100)
-    expect(await page.locator('[data-figure=transfer]').innerText()).toContain(`without ${rolledBack} not answered`)
+    expect(await page.locator('[data-figure=transfer]').innerText()).toContain(
+      `without ${rolledBack} not answered`,
+    )
   })
 
   question('a refused change keeps the form, and says why', async (user, page) => {
     await user.type('Nodes', '26')
-    expect(await page.getByRole('alert').innerText()).toBe('Nodes: give a whole number from 1 to 25.')
+    expect(await page.getByRole('alert').innerText()).toBe(
+      'Nodes: give a whole number from 1 to 25.',
+    )
     await user.press('Add a fault')
     await user.choose('Target', 'n3')
     await page.getByTestId('fault').getByText('n3 crashes').waitFor()
     await user.type('Nodes', '2')
-    await page.getByRole('alert').getByText(/faults\[0\]: expected one of n1, n2.*found "n3"/).waitFor()
+    await page
+      .getByRole('alert')
+      .getByText(/faults\[0\]: expected one of n1, n2.*found "n3"/)
+      .waitFor()
     expect(await page.getByRole('textbox', { name: 'Nodes' }).inputValue()).toBe('3')
     await user.press('Remove: n3 crashes')
     await user.press('Undo')
     await page.getByTestId('fault').getByText('n3 crashes').waitFor()
   })
 
-  question('a chart is read by keyboard, and a long variation can be cancelled', async (user, page) => {
-    await page.getByRole('slider', { name: /^Over time/ }).press('ArrowRight')
-    expect(await page.getByTestId('readout').innerText()).toMatch(/^2 s: \d+ answers per second, p50 /)
-    await page.keyboard.press('Enter')
-    await expect.poll(() => page.getByTestId('clock').innerText(), patiently).toBe('2,000 ms')
-    await user.press('Vary one setting')
-    await user.type('Seeds', '50')
-    await user.press('Cancel')
-    await page.locator('[data-testid=variation][data-state=cancelled]').getByText(/some runs are missing/).waitFor()
-  })
+  question(
+    'a chart is read by keyboard, and a long variation can be cancelled',
+    async (user, page) => {
+      await page.getByRole('slider', { name: /^Over time/ }).press('ArrowRight')
+      expect(await page.getByTestId('readout').innerText()).toMatch(
+        /^2 s: \d+ answers per second, p50 /,
+      )
+      await page.keyboard.press('Enter')
+      await expect.poll(() => page.getByTestId('clock').innerText(), patiently).toBe('2,000 ms')
+      await user.press('Vary one setting')
+      await user.type('Seeds', '50')
+      await user.press('Cancel')
+      await page
+        .locator('[data-testid=variation][data-state=cancelled]')
+        .getByText(/some runs are missing/)
+        .waitFor()
+    },
+  )
 
   test('a lesson continues as an experiment', async () => {
     const { page } = await playground.open('?lang=en&experiment=raft-leader-crash')
     const user = new User(page)
     await user.press('Continue as your own experiment')
     await user.choose('Kind of load', 'A rate of arrivals')
-    await expect.poll(async () => (await user.figure('answered'))[0]?.[1], patiently).toBeGreaterThan(100)
+    await expect
+      .poll(async () => (await user.figure('answered'))[0]?.[1], patiently)
+      .toBeGreaterThan(100)
     expect(await page.getByTestId('fault').count()).toBeGreaterThan(0)
     await page.close()
   })

@@ -1,7 +1,7 @@
 import { createSignal, Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { Menu, type PositionedMenu } from '../parts/menu.tsx'
-import { menuFor } from '../stage/menu-for.ts'
+import { loadMenu } from '../stage/load-controls.ts'
 import type { ParticipantInfo } from './participant-info.ts'
 
 /** The name and role of a participant in a picture. A click selects it and opens its action menu. */
@@ -16,9 +16,10 @@ export function Participant(props: {
     const { id } = props.participant
     const kind = model.run()?.isClient(id) === true ? 'client' : 'node'
     if (kind === 'node') model.select({ kind, id })
-    const offer = menuFor(model, view, { kind, id })
     const { left, bottom } = event.currentTarget.getBoundingClientRect()
-    if (offer !== undefined) setMenu({ ...offer, x: left, y: bottom })
+    void loadMenu(model, view, { kind, id }).then((offer) =>
+      setMenu(offer && { ...offer, x: left, y: bottom }),
+    )
   }
   return (
     <>

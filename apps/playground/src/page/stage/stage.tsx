@@ -2,11 +2,10 @@ import { createEffect, createSignal, type JSX, on, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { Menu, type PositionedMenu } from '../parts/menu.tsx'
 import { PaintedCanvas } from '../parts/painted-canvas.tsx'
-import { texts } from '../texts.ts'
-import type * as Controls from './controls.ts'
 import type { Tip } from './describe.ts'
 import type { Layout } from './geometry.ts'
 import type { Region } from './grouping.ts'
+import { controls, loadControls, loadMenu } from './load-controls.ts'
 import { AccessibleOverlay } from './accessible-overlay.tsx'
 import type { Target } from './pick.ts'
 import { StageRenderer } from './renderer.ts'
@@ -15,18 +14,6 @@ import { Tooltip, type PositionedTip } from './tooltip.tsx'
 
 /** The strip that `.members` takes, less the margin of the boxes. */
 const buttonStripPx = 26
-
-const [controls, setControls] = createSignal<typeof Controls>()
-let loading: Promise<void> | undefined
-
-/** Never rejects. A failure is reported when a menu is asked for. */
-function loadControls(): Promise<void> {
-  loading ??= import('./controls.ts').then(
-    (module) => void setControls(() => module),
-    () => {},
-  )
-  return loading
-}
 
 /** The participants and their messages, on a canvas below a DOM overlay. */
 export function Stage(): JSX.Element {
@@ -38,10 +25,8 @@ export function Stage(): JSX.Element {
   const [menu, setMenu] = createSignal<PositionedMenu>()
   const act = async (target: Target, x: number, y: number): Promise<void> => {
     setTip(undefined)
-    await loadControls()
-    const items = controls()?.menuFor(model, view, target)
+    const items = await loadMenu(model, view, target)
     if (items !== undefined) setMenu({ ...items, x, y })
-    else if (controls() === undefined) model.notices.show(texts.challenge.notDownloaded, 'error')
   }
   const describe = (target: Target): Tip | undefined => {
     const run = model.run()
