@@ -12,6 +12,8 @@ export function clientsAt(run: Run, row: number): readonly NodeId[] {
     if (id === finalReaderId)
       return ['final', 'end'].includes(run.states.phases.after('phase', row) ?? '')
     if (run.header.world === 'live') return true
+    // A client that a fault stops before it acts must stay in reach.
+    if (run.states.statuses.all.has(id) && id !== operatorId) return true
     const first = run.active.get(id)
     return first !== undefined && (id !== operatorId || first <= row)
   })
