@@ -1,11 +1,13 @@
 import type { NodeId } from '@lockstep/process'
-import { createMemo, createSignal, For, Index, type JSX } from 'solid-js'
+import { createMemo, createSignal, For, Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { texts } from '../texts.ts'
 import { describeClient, nodeLabelOf } from './accessible-name.ts'
 import { appearanceAt, type NodeAppearance } from './appearance.ts'
 import { clientDotPx, type Layout } from './geometry.ts'
 import type { Region } from './grouping.ts'
+import { controls } from './load-controls.ts'
+import { type ButtonProps, onKeyDown } from './overlay-keys.ts'
 import type { Target } from './pick.ts'
 
 /** A node or client in the cluster view. */
@@ -64,72 +66,22 @@ export function AccessibleOverlay(props: {
           />
         )}
       </For>
-      <Index each={props.regions}>
-        {(region, i) => (
-          <RegionButton
-            region={region()}
-            tabbable={isTabbable(actors().length + i)}
-            move={move}
-            focused={() => setCurrent(actors().length + i)}
-            act={props.act}
-          />
+      <Show when={controls()} keyed>
+        {({ RegionButton }) => (
+          <Index each={props.regions}>
+            {(region, i) => (
+              <RegionButton
+                region={region()}
+                tabbable={isTabbable(actors().length + i)}
+                move={move}
+                focused={() => setCurrent(actors().length + i)}
+                act={props.act}
+              />
+            )}
+          </Index>
         )}
-      </Index>
+      </Show>
     </ul>
-  )
-}
-
-interface ButtonProps {
-  tabbable: boolean
-  move: (by: number) => void
-  focused: () => void
-  act: (target: Target, x: number, y: number) => void
-}
-
-function openMenu(event: Event, props: ButtonProps, target: Target): void {
-  const { left, bottom } = (event.currentTarget as HTMLElement).getBoundingClientRect()
-  props.act(target, left, bottom)
-}
-
-function onKeyDown(event: KeyboardEvent, props: ButtonProps, target: Target): void {
-  if (event.key === 'ArrowDown') props.move(1)
-  else if (event.key === 'ArrowUp') props.move(-1)
-  else if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey))
-    openMenu(event, props, target)
-  else return
-  event.preventDefault()
-}
-
-/** A site has no inspector, so Enter opens its actions too. */
-function RegionButton(props: ButtonProps & { region: Region }): JSX.Element {
-  const { model } = useApp()
-  const target = (): Target => ({ kind: 'region', region: props.region })
-  const label = (): string => {
-    const run = model.run()
-    const tip = run && props.region.describe(run, model.player.shown().row)
-    return tip === undefined ? '' : [tip.heading, ...tip.lines].join(', ')
-  }
-  const style = (): JSX.CSSProperties => {
-    const { x, y, width, height } = props.region.label
-    return { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` }
-  }
-  return (
-    <li>
-      <button
-        type="button"
-        class="region"
-        data-site={props.region.of === 'site' ? props.region.id : undefined}
-        aria-label={label()}
-        aria-haspopup="menu"
-        tabindex={props.tabbable ? 0 : -1}
-        style={style()}
-        onFocus={props.focused}
-        onKeyDown={(event) => onKeyDown(event, props, target())}
-        onClick={(event) => {
-          if (event.detail === 0) openMenu(event, props, target())
-        }}
-      />
-    </li>
   )
 }
 

@@ -2,3 +2,5 @@
 export { describe } from './describe.ts'
 export { Members } from './members.tsx'
 export { menuFor } from './menu-for.ts'
+export { RegionButton } from './region-button.tsx'
+export { Tooltip } from './tooltip.tsx'

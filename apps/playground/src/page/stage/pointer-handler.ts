@@ -1,8 +1,9 @@
 import type { Model } from '../app/model.ts'
 import type { Tip } from './describe.ts'
+import type { Point } from './geometry.ts'
 import type { Target } from './pick.ts'
 import type { StageRenderer } from './renderer.ts'
-import { pointerPosition, type PositionedTip } from './tooltip.tsx'
+import type { PositionedTip } from './tooltip.tsx'
 
 const longPressMs = 500
 
@@ -89,4 +90,12 @@ export class PointerHandler {
     else if (target.kind === 'message') select({ kind: 'message', row: target.dot.flight.row })
     else if (target.kind !== 'link') select(undefined)
   }
+}
+
+/** An event's position relative to its current target, and that element's size. */
+export function pointerPosition(
+  event: MouseEvent,
+): Point & { readonly width: number; readonly height: number } {
+  const { left, top, width, height } = (event.currentTarget as HTMLElement).getBoundingClientRect()
+  return { x: event.clientX - left, y: event.clientY - top, width, height }
 }

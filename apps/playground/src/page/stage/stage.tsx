@@ -10,7 +10,7 @@ import { AccessibleOverlay } from './accessible-overlay.tsx'
 import type { Target } from './pick.ts'
 import { StageRenderer } from './renderer.ts'
 import { PointerHandler } from './pointer-handler.ts'
-import { Tooltip, type PositionedTip } from './tooltip.tsx'
+import type { PositionedTip } from './tooltip.tsx'
 
 /** The strip that `.members` takes, less the margin of the boxes. */
 const buttonStripPx = 26
@@ -75,7 +75,11 @@ export function Stage(): JSX.Element {
             />
           )}
         </Show>
-        <Show when={tip()}>{(tooltip) => <Tooltip tooltip={tooltip()} />}</Show>
+        <Show when={controls()} keyed>
+          {({ Tooltip }) => (
+            <Show when={tip()}>{(tooltip) => <Tooltip tooltip={tooltip()} />}</Show>
+          )}
+        </Show>
         <Show when={menu()}>{(at) => <Menu at={at()} close={() => setMenu(undefined)} />}</Show>
       </div>
       <Show when={hasMembersButton() && controls()} keyed>

@@ -32,11 +32,3 @@ export function Tooltip(props: { tooltip: PositionedTip }): JSX.Element {
     </div>
   )
 }
-
-/** An event's position relative to its current target, and that element's size. */
-export function pointerPosition(
-  event: MouseEvent,
-): Point & { readonly width: number; readonly height: number } {
-  const { left, top, width, height } = (event.currentTarget as HTMLElement).getBoundingClientRect()
-  return { x: event.clientX - left, y: event.clientY - top, width, height }
-}

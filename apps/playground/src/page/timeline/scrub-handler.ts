@@ -1,6 +1,7 @@
 import type { Model } from '../app/model.ts'
 import type { Flight } from '../run/flights.ts'
-import { pointerPosition, type PositionedTip } from '../stage/tooltip.tsx'
+import { pointerPosition } from '../stage/pointer-handler.ts'
+import type { PositionedTip } from '../stage/tooltip.tsx'
 import { outcomeOf } from '../panels/outcome.ts'
 import { texts } from '../texts.ts'
 import type { Run } from '../run/run.ts'
