@@ -1,10 +1,10 @@
 import { createMemo, createSignal, For, type JSX, Show } from 'solid-js'
 import type { Command } from '../app/commands.ts'
 import { useApp } from '../app/context.ts'
-import { allCommands } from '../app/palette-commands.ts'
 import { Dialog } from '../parts/dialog.tsx'
 import { Keys } from '../parts/keys.tsx'
 import { texts } from '../texts.ts'
+import { allCommands } from './palette-commands.ts'
 
 const shownMax = 60
 

@@ -7,12 +7,7 @@ import { translateName, texts } from '../texts.ts'
 import { describeClient, nodeLabelOf } from './accessible-name.ts'
 import { appearanceAt, type NodeAppearance } from './appearance.ts'
 import type { Target } from './pick.ts'
-
-/** The content of a tooltip: a heading and a few lines. */
-export interface Tip {
-  readonly heading: string
-  readonly lines: readonly string[]
-}
+import type { Tip } from './tooltip.tsx'
 
 /** Describes the thing under the pointer. */
 export function describe(target: Target, run: Run, moment: Moment): Tip | undefined {

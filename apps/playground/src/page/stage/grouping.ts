@@ -1,7 +1,7 @@
 import type { Action } from '../app/actions.ts'
 import type { Run } from '../run/run.ts'
 import type { CanvasTheme } from './canvas-theme.ts'
-import type { Tip } from './describe.ts'
+import type { Tip } from './tooltip.tsx'
 import type { Layout, Rect } from './geometry.ts'
 import type { Route } from './scene.ts'
 

@@ -1,9 +1,8 @@
 import type { Model } from '../app/model.ts'
-import type { Tip } from './describe.ts'
 import type { Point } from './geometry.ts'
 import type { Target } from './pick.ts'
 import type { StageRenderer } from './renderer.ts'
-import type { PositionedTip } from './tooltip.tsx'
+import type { PositionedTip, Tip } from './tooltip.tsx'
 
 const longPressMs = 500
 

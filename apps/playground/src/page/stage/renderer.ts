@@ -35,7 +35,6 @@ export class StageRenderer {
   #dots: readonly Dot[] = []
   #shownRoutes: readonly Route[] = []
   #key = ''
-  #loading: Promise<void> | undefined
   readonly #redraw: () => void
 
   constructor(redraw: () => void) {
@@ -130,7 +129,7 @@ export class StageRenderer {
 
   /** The ring stands in until the code for boxes has arrived, and for good if it cannot be loaded. */
   #loadGroup(): void {
-    this.#loading ??= import('./sites/group.ts').then(
+    void import('./sites/group.ts').then(
       ({ group }) => {
         loadedGroup = group
         this.#key = ''

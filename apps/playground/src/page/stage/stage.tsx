@@ -2,7 +2,6 @@ import { createEffect, createSignal, type JSX, on, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { Menu, type PositionedMenu } from '../parts/menu.tsx'
 import { PaintedCanvas } from '../parts/painted-canvas.tsx'
-import type { Tip } from './describe.ts'
 import type { Layout } from './geometry.ts'
 import type { Region } from './grouping.ts'
 import { controls, loadControls, loadMenu } from './load-controls.ts'
@@ -10,7 +9,7 @@ import { AccessibleOverlay } from './accessible-overlay.tsx'
 import type { Target } from './pick.ts'
 import { StageRenderer } from './renderer.ts'
 import { PointerHandler } from './pointer-handler.ts'
-import type { PositionedTip } from './tooltip.tsx'
+import type { PositionedTip, Tip } from './tooltip.tsx'
 
 /** The strip that `.members` takes, less the margin of the boxes. */
 const buttonStripPx = 26
@@ -23,10 +22,9 @@ export function Stage(): JSX.Element {
   const [regions, setRegions] = createSignal<readonly Region[]>([])
   const [tip, setTip] = createSignal<PositionedTip>()
   const [menu, setMenu] = createSignal<PositionedMenu>()
-  const act = async (target: Target, x: number, y: number): Promise<void> => {
+  const act = (target: Target, x: number, y: number): void => {
     setTip(undefined)
-    const items = await loadMenu(model, view, target)
-    if (items !== undefined) setMenu({ ...items, x, y })
+    void loadMenu(model, view, target).then((items) => setMenu(items && { ...items, x, y }))
   }
   const describe = (target: Target): Tip | undefined => {
     const run = model.run()
@@ -35,7 +33,7 @@ export function Stage(): JSX.Element {
   }
   const hasMembersButton = (): boolean =>
     view.screen() !== 'lesson' && model.run()?.next !== undefined
-  const pointer = new PointerHandler(model, renderer, describe, setTip, (...at) => void act(...at))
+  const pointer = new PointerHandler(model, renderer, describe, setTip, act)
   createEffect(() => {
     if (view.screen() !== 'lesson') void loadControls()
   })
@@ -67,13 +65,7 @@ export function Stage(): JSX.Element {
       >
         <PaintedCanvas paint={paint} recolour={() => renderer.recolour()} />
         <Show when={layout()}>
-          {(placed) => (
-            <AccessibleOverlay
-              layout={placed()}
-              regions={regions()}
-              act={(...at) => void act(...at)}
-            />
-          )}
+          {(placed) => <AccessibleOverlay layout={placed()} regions={regions()} act={act} />}
         </Show>
         <Show when={controls()} keyed>
           {({ Tooltip }) => (

@@ -1,6 +1,11 @@
 import { For, type JSX } from 'solid-js'
-import type { Tip } from './describe.ts'
 import type { Point } from './geometry.ts'
+
+/** The content of a tooltip: a heading and a few lines. */
+export interface Tip {
+  readonly heading: string
+  readonly lines: readonly string[]
+}
 
 /** A tooltip with its anchor point and its container's size. */
 export interface PositionedTip {

@@ -1,7 +1,7 @@
 import type { SiteLink } from '@lockstep/sim'
 import { connects } from '@lockstep/sim/internal'
 import type { Run } from '../../run/run.ts'
-import type { Tip } from '../describe.ts'
+import type { Tip } from '../tooltip.tsx'
 import { extentOf, isCutOff, isDown, linksBetween, type Site } from './state.ts'
 import { siteTexts } from './texts.ts'
 

@@ -31,17 +31,21 @@ export function drawBox(
   { name, note, clients, isDark, isHovered }: BoxContent,
   theme: CanvasTheme,
 ): void {
-  const frame = new Path2D()
-  frame.roundRect(area.x, area.y, area.width, area.height, 8)
+  const frame = (): void => {
+    context.beginPath()
+    context.roundRect(area.x, area.y, area.width, area.height, 8)
+  }
+  frame()
   context.fillStyle = theme.panel
-  context.fill(frame)
+  context.fill()
   if (isDark) {
     const body = { ...area, y: area.y + head.height, height: area.height - head.height }
-    hatch(context, body, frame, theme)
+    hatch(context, body, theme)
   }
   context.strokeStyle = isHovered ? theme.text2 : isDark ? theme.control : theme.line
   context.lineWidth = 1
-  context.stroke(frame)
+  frame()
+  context.stroke()
   const room = head.width - 2 * textInsetPx
   const [left, y] = [head.x + textInsetPx, head.y + 6 + headLinePx / 2]
   const isOneLine = head.height < 2 * headLinePx
@@ -59,14 +63,14 @@ export function drawBox(
   if (caption !== undefined) drawCaption(context, caption, clients, theme, theme.panel)
 }
 
+/** Hatches what the context's path encloses of an area. */
 function hatch(
   context: CanvasRenderingContext2D,
   { x, y, width, height }: Rect,
-  frame: Path2D,
   theme: CanvasTheme,
 ): void {
   context.save()
-  context.clip(frame)
+  context.clip()
   context.beginPath()
   for (let offset = 0; offset < width + height; offset += hatchPx) {
     context.moveTo(x + offset, y)
