@@ -49,6 +49,8 @@ function clockActions(run: Run, id: NodeId): readonly Action[] {
 
 /** The actions on a node. The most common ones come first. */
 export function nodeActions(run: Run, id: NodeId, row: number): readonly Action[] {
+  // A node stays selected when the cursor moves to before it joined, or to after it left.
+  if (!run.nodesAt(row).includes(id)) return []
   const labels = texts.do
   const name = participantName(run, id)
   const status = run.statusAt(id, row)
