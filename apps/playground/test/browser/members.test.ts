@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { en } from '../../src/texts/en.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
 
 const leader = '[data-node][data-role="leader"][data-state="up"]'
@@ -16,6 +17,8 @@ describe.skipIf(!findChromium())('the members of a live cluster', () => {
     const { page, errors } = await playground.open('?experiment=raft-transfer')
     await drawSeldom(page)
     await page.getByTestId('go-live').click()
+    // The simulation has a leader and a button to add a node too.
+    await page.getByRole('button', { name: en.rail.goSimulated }).waitFor()
     await page.locator(leader).waitFor()
     const add = page.getByTestId('add-node')
     const newcomer = page.locator('[data-node="n4"]')
