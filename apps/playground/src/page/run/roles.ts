@@ -11,7 +11,7 @@ export interface Role {
   readonly epoch: number
 }
 
-/** The roles of a node since the start of the run. Equal neighbours are one span. */
+/** The roles of a node while it is in the cluster. Equal neighbours are one span. */
 export function roleSpans(run: Run, node: NodeId): readonly Span<Role>[] {
   const statuses = run.states.statuses.all.get(node)
   const summaries = run.summaries.all.get(node)
@@ -19,7 +19,8 @@ export function roleSpans(run: Run, node: NodeId): readonly Span<Role>[] {
     const [before, now] = [summaries.values[i - 1], summaries.values[i]]
     return before?.shape !== now?.shape || before?.epoch !== now?.epoch
   })
-  const rows = [...new Set([...(statuses?.rows ?? []), ...(roleRows ?? [])])].sort((a, b) => a - b)
+  const changes = [statuses?.rows ?? [], roleRows ?? [], run.nodeChangeRows]
+  const rows = [...new Set(changes.flat())].sort((a, b) => a - b)
   const found: { from: number; to: number; value: Role }[] = []
   for (const row of rows) {
     const summary = summaries?.after(row)
@@ -30,9 +31,11 @@ export function roleSpans(run: Run, node: NodeId): readonly Span<Role>[] {
     }
     const at = run.trace.at[row] ?? 0
     const last = found.at(-1)
-    if (last !== undefined && isSame(last.value, value)) continue
-    if (last !== undefined) last.to = at
-    found.push({ from: at, to: Number.POSITIVE_INFINITY, value })
+    const isOpen = last?.to === Number.POSITIVE_INFINITY
+    const isPresent = run.nodesAt(row).includes(node)
+    if (isOpen && isPresent && isSame(last.value, value)) continue
+    if (isOpen) last.to = at
+    if (isPresent) found.push({ from: at, to: Number.POSITIVE_INFINITY, value })
   }
   return found
 }

@@ -1,35 +1,26 @@
-import { unreachable } from '@lockstep/process'
+import { type NodeId, unreachable } from '@lockstep/process'
 import { finalReaderId, personId } from '@lockstep/sim'
 import type { Moment } from '../app/player.ts'
 import type { Run } from '../run/run.ts'
-import { translateLabel } from '../translate-run.ts'
+import { participantName, translateLabel } from '../translate-run.ts'
 import { translateName, texts } from '../texts.ts'
-import type { NodeAppearance } from './appearance.ts'
+import { describeClient, nodeLabelOf } from './accessible-name.ts'
+import { appearanceAt, type NodeAppearance } from './appearance.ts'
 import type { Target } from './pick.ts'
-
-/** The content of a tooltip: a heading and a few lines. */
-export interface Tip {
-  readonly heading: string
-  readonly lines: readonly string[]
-}
+import type { Tip } from './tooltip.tsx'
 
 /** Describes the thing under the pointer. */
-export function describe(
-  target: Target,
-  run: Run,
-  moment: Moment,
-  appearance: (id: string) => NodeAppearance,
-): Tip | undefined {
+export function describe(target: Target, run: Run, moment: Moment): Tip | undefined {
   const { tip } = texts
   switch (target.kind) {
     case 'node':
-      return describeNode(appearance(target.id), run, moment)
+      return describeNode(appearanceAt(run, target.id, moment), run, moment)
     case 'client': {
       const operation = run.operations.findLast(
         ({ client, invokedAt }) => client === target.id && invokedAt <= moment.at,
       )
       const { id } = target
-      const heading = describeClient({ id, status: run.statusAt(id, moment.row) })
+      const heading = describeClient(appearanceAt(run, id, moment))
       const use = id === personId ? [tip.you] : id === finalReaderId ? [tip.final] : []
       return {
         heading,
@@ -44,25 +35,35 @@ export function describe(
     case 'message': {
       const { flight } = target.dot
       const fate =
-        flight.fate === 'delivered'
-          ? tip.flightTook(flight.endAt - flight.sentAt)
-          : texts.fate[flight.fate]
+        run.states.link(flight.from, flight.to, moment.row).held && !target.dot.lost
+          ? texts.holding.state
+          : flight.fate === 'delivered'
+            ? tip.flightTook(flight.endAt - flight.sentAt)
+            : texts.fate[flight.fate]
       return {
         heading: flight.name,
-        lines: [tip.link(flight.from, flight.to), fate],
+        lines: [linkName(run, flight.from, flight.to), fate],
       }
     }
     case 'link': {
       const { from, to } = target.route
-      const cut = run.states.link(from, to, moment.row).cut
+      const { cut, held } = run.states.link(from, to, moment.row)
       const cutBack = run.states.link(to, from, moment.row).cut
-      return { heading: tip.link(from, to), lines: [tip.linkState(cut, cutBack)] }
+      const state = held && !cut ? texts.holding.state : tip.linkState(cut, cutBack)
+      return { heading: linkName(run, from, to), lines: [state] }
     }
+    case 'region':
+      return target.region.describe(run, moment.row)
     case 'stage':
       return undefined
     default:
       return unreachable(target)
   }
+}
+
+/** A link by the names of its ends. */
+export function linkName(run: Run, from: NodeId, to: NodeId): string {
+  return texts.tip.link(participantName(run, from), participantName(run, to))
 }
 
 function describeNode(appearance: NodeAppearance, run: Run, moment: Moment): Tip {
@@ -81,18 +82,4 @@ function describeNode(appearance: NodeAppearance, run: Run, moment: Moment): Tip
       lines.push(tip.timer(translateName('timer', name), dueAt - moment.at))
   if (appearance.clockOffset !== 0) lines.push(tip.clockOff(appearance.clockOffset))
   return { heading: nodeLabelOf(appearance), lines }
-}
-
-/** The name, role and note of a node, or its name and that it is down. */
-export function nodeLabelOf({ id, status, summary, role, note }: NodeAppearance): string {
-  const { stage } = texts
-  const isStarting = summary === undefined && status === 'up'
-  const state = isStarting ? stage.starting : stage.state[status]
-  if (summary === undefined) return stage.node(id, stage.starting, '', state)
-  return stage.node(id, role, note, state)
-}
-
-/** The name of a client, and whether it runs. */
-export function describeClient({ id, status }: Pick<NodeAppearance, 'id' | 'status'>): string {
-  return texts.stage.client(id, texts.stage.state[status])
 }

@@ -1,5 +1,11 @@
 import { unreachable } from '@lockstep/process'
-import { clientActions, type Action, linkActions, nodeActions } from '../app/actions.ts'
+import {
+  clientActions,
+  type Action,
+  holdActions,
+  linkActions,
+  nodeActions,
+} from '../app/actions.ts'
 import { openConsole, openInspector } from '../app/focus.ts'
 import { joiningNode, memberActions } from '../app/members.ts'
 import type { View } from '../app/view.ts'
@@ -7,6 +13,8 @@ import type { Model } from '../app/model.ts'
 import type { MenuItem } from '../parts/menu.tsx'
 import type { Run } from '../run/run.ts'
 import { texts } from '../texts.ts'
+import { participantName } from '../translate-run.ts'
+import { linkName } from './describe.ts'
 import type { Target } from './pick.ts'
 
 interface MenuContent {
@@ -27,8 +35,9 @@ export function menuFor(model: Model, view: View, target: Target): MenuContent |
   switch (target.kind) {
     case 'node': {
       const { id } = target
+      const name = participantName(run, id)
       const inspect = {
-        title: texts.do.inspect(id),
+        title: texts.do.inspect(name),
         run: () => {
           model.select(target)
           openInspector(view)
@@ -39,23 +48,29 @@ export function menuFor(model: Model, view: View, target: Target): MenuContent |
         ...item,
         hasSeparator: i === 0,
       }))
-      return { label: id, items: [...actions, ...members, { ...inspect, hasSeparator: true }] }
+      return { label: name, items: [...actions, ...members, { ...inspect, hasSeparator: true }] }
     }
     case 'link': {
       const { from, to } = target.route
       const actions = toItems(model, linkActions(run, from, to, row))
-      return { label: texts.tip.link(from, to), items: [...actions, ...everywhere] }
+      return { label: linkName(run, from, to), items: [...actions, ...everywhere] }
     }
     case 'message':
       return messageMenu(model, view, run, target)
     case 'client':
       return {
-        label: target.id,
+        label: participantName(run, target.id),
         items: [
           ...toItems(model, clientActions(run, target.id, row)),
           { ...operate, hasSeparator: true },
         ],
       }
+    case 'region': {
+      const { region } = target
+      const actions = toItems(model, region.actions(run, row))
+      const others = [{ ...operate, hasSeparator: true }, ...additions(model), ...everywhere]
+      return { label: region.describe(run, row).heading, items: [...actions, ...others] }
+    }
     case 'stage':
       return { label: '', items: [operate, ...additions(model), ...everywhere] }
     default:
@@ -99,13 +114,11 @@ function messageMenu(
   }
   const now = model.player.moment.row
   const nodes = run.nodesAt(now)
-  const actions =
-    nodes.includes(from) && nodes.includes(to)
-      ? toItems(model, linkActions(run, from, to, now)).map((item, i) => ({
-          ...item,
-          hasSeparator: i === 0,
-        }))
-      : []
+  const isBetweenNodes = nodes.includes(from) && nodes.includes(to)
+  const actions = toItems(
+    model,
+    (isBetweenNodes ? linkActions : holdActions)(run, from, to, now),
+  ).map((item, i) => ({ ...item, hasSeparator: i === 0 }))
   return {
     label: name,
     items: [inspect, ...(Number.isFinite(endRow) ? [follow] : []), ...actions],

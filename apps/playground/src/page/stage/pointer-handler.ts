@@ -1,9 +1,8 @@
 import type { Model } from '../app/model.ts'
-import { describe, type Tip } from './describe.ts'
-import { appearanceAt } from './appearance.ts'
+import type { Point } from './geometry.ts'
 import type { Target } from './pick.ts'
 import type { StageRenderer } from './renderer.ts'
-import { pointerPosition, type PositionedTip } from './tooltip.tsx'
+import type { PositionedTip, Tip } from './tooltip.tsx'
 
 const longPressMs = 500
 
@@ -14,6 +13,7 @@ const longPressMs = 500
 export class PointerHandler {
   readonly #model: Model
   readonly #renderer: StageRenderer
+  readonly #describe: (target: Target) => Tip | undefined
   readonly #showTip: (tooltip: PositionedTip | undefined) => void
   readonly #act: (target: Target, x: number, y: number) => void
   #position: ReturnType<typeof pointerPosition> | undefined
@@ -22,11 +22,13 @@ export class PointerHandler {
   constructor(
     model: Model,
     renderer: StageRenderer,
+    describe: (target: Target) => Tip | undefined,
     showTip: (tooltip: PositionedTip | undefined) => void,
     act: (target: Target, x: number, y: number) => void,
   ) {
     this.#model = model
     this.#renderer = renderer
+    this.#describe = describe
     this.#showTip = showTip
     this.#act = act
   }
@@ -81,16 +83,18 @@ export class PointerHandler {
     this.#model.frames.request()
   }
 
-  #describe(target: Target): Tip | undefined {
-    const run = this.#model.run()
-    const { moment } = this.#model.player
-    return run && describe(target, run, moment, (id) => appearanceAt(run, id, moment))
-  }
-
   #select(target: Target): void {
     const { select } = this.#model
     if (target.kind === 'node' || target.kind === 'client') select(target)
     else if (target.kind === 'message') select({ kind: 'message', row: target.dot.flight.row })
-    else if (target.kind === 'stage') select(undefined)
+    else if (target.kind !== 'link') select(undefined)
   }
+}
+
+/** An event's position relative to its current target, and that element's size. */
+export function pointerPosition(
+  event: MouseEvent,
+): Point & { readonly width: number; readonly height: number } {
+  const { left, top, width, height } = (event.currentTarget as HTMLElement).getBoundingClientRect()
+  return { x: event.clientX - left, y: event.clientY - top, width, height }
 }

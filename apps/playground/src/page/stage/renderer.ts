@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/process'
-import { finalReaderId } from '@lockstep/sim'
 import type { Moment } from '../app/player.ts'
 import type { Selection } from '../app/selection.ts'
+import { clientsAt } from '../run/participants.ts'
 import type { Run } from '../run/run.ts'
 import { speakerOf } from '../translate-run.ts'
 import { drawClient } from './draw-client.ts'
@@ -10,22 +10,36 @@ import { drawLinks } from './draw-links.ts'
 import { drawNode } from './draw-nodes.ts'
 import { appearanceAt } from './appearance.ts'
 import { drawHighlights } from './draw-highlights.ts'
-import { type Layout, layOut, type Point } from './geometry.ts'
+import { isTangled, type Layout, layOut, lowered, type Point, type Space } from './geometry.ts'
+import type { Grouping } from './grouping.ts'
 import { fitCanvas } from './canvas.ts'
 import { type CanvasTheme, readCanvasTheme } from './canvas-theme.ts'
 import { pick, type Target } from './pick.ts'
-import { type Dot, dotsAt, Routes } from './scene.ts'
+import { type Dot, dotsAt, type Route, Routes } from './scene.ts'
 
-const crowdedPx = 34
+/** How far from the right edge the button that adds a node can cover a client's label. */
+const buttonReachPx = 160
+
+/** A small ring stays even if a log touches a node, because packing would hide the logs. */
+const smallRingMax = 5
+
+let loadedGroup: ((run: Run, row: number, space: Space) => Grouping) | undefined
 
 /** Renders the cluster view on a canvas, and hit-tests it. */
 export class StageRenderer {
   hovered: Target = { kind: 'stage' }
   layout: Layout = layOut(0, 0, [], [])
+  grouping: Grouping | undefined
   #routes: Routes = new Routes(this.layout)
   #theme: CanvasTheme = readCanvasTheme()
   #dots: readonly Dot[] = []
-  #participantsKey = ''
+  #shownRoutes: readonly Route[] = []
+  #key = ''
+  readonly #redraw: () => void
+
+  constructor(redraw: () => void) {
+    this.#redraw = redraw
+  }
 
   /** Reads the theme's colours again. */
   recolour(): void {
@@ -36,18 +50,20 @@ export class StageRenderer {
    * Places all participants again if the size or the participants have changed, and returns whether
    * that happened.
    */
-  arrange(run: Run, row: number, width: number, height: number): boolean {
-    const clients = run.header.clients.filter((id) => isOnStage(run, id, row))
+  arrange(run: Run, row: number, space: Space): boolean {
+    const clients = clientsAt(run, row)
     const nodes = run.nodesAt(row)
-    const participantsKey = `${nodes.join()}|${clients.join()}`
-    if (
-      participantsKey === this.#participantsKey &&
-      width === this.layout.width &&
-      height === this.layout.height
-    )
-      return false
-    this.#participantsKey = participantsKey
-    this.layout = layOut(width, height, nodes, clients)
+    const { sites = {} } = run.header.scenario
+    const hasLogs = run.logs.all.size > 0 && nodes.length > smallRingMax
+    const key = JSON.stringify([nodes, clients, sites, hasLogs, space])
+    if (key === this.#key) return false
+    this.#key = key
+    const ring = this.#ring(nodes, clients, space)
+    const needsBoxes =
+      space.width > 0 && (Object.keys(sites).length > 0 || isTangled(ring, hasLogs))
+    if (needsBoxes && loadedGroup === undefined) this.#loadGroup()
+    this.grouping = needsBoxes ? loadedGroup?.(run, row, space) : undefined
+    this.layout = this.grouping?.layout ?? ring
     this.#routes = new Routes(this.layout)
     return true
   }
@@ -65,13 +81,20 @@ export class StageRenderer {
     const { hovered } = this
     this.#dots = dotsAt(run, moment, this.#routes)
     const link = hovered.kind === 'link' ? hovered.route : undefined
+    const routes = this.#routes.betweenNodes()
+    this.#shownRoutes = this.grouping?.shown(run, moment.row, routes) ?? routes
+    const region = hovered.kind === 'region' ? hovered.region : undefined
+    this.grouping?.draw(context, run, moment.row, theme, region)
     drawHighlights(context, run, moment.row, highlighted, {
       layout: this.layout,
       routes: this.#routes,
       theme,
     })
-    drawLinks(context, run, moment.row, this.#routes, theme, link)
-    this.#drawClients(context, run, moment.row, hovered.kind === 'client' ? hovered.id : undefined)
+    drawLinks(context, run, moment.row, this.#shownRoutes, theme, link)
+    for (const [id, at] of this.layout.clients) {
+      const client = { name: speakerOf(run).name(id), status: run.statusAt(id, moment.row) }
+      drawClient(context, client, at, theme, hovered.kind === 'client' && hovered.id === id)
+    }
     for (const id of this.layout.nodes.keys())
       drawNode(context, appearanceAt(run, id, moment), this.layout, theme, {
         selected: selection?.kind === 'node' && selection.id === id,
@@ -88,35 +111,31 @@ export class StageRenderer {
   }
 
   pick(point: Point): Target {
-    return pick(point, this.layout, this.#dots, this.#routes)
+    return pick(point, this.layout, this.#dots, this.#shownRoutes, this.grouping?.regions ?? [])
   }
 
-  /** Draws clients with their names, or as dots if crowded. */
-  #drawClients(
-    context: CanvasRenderingContext2D,
-    run: Run,
-    row: number,
-    hovered: NodeId | undefined,
-  ): void {
-    const { clients, height } = this.layout
-    const isCrowded = clients.size * crowdedPx > 2 * height
-    for (const [id, at] of clients) {
-      drawClient(
-        context,
-        { name: speakerOf(run).name(id), status: run.statusAt(id, row) },
-        at,
-        this.#theme,
-        {
-          isCrowded,
-          isHovered: hovered === id,
-        },
-      )
-    }
+  /** The ring, below the button if a client would be behind it. */
+  #ring(
+    nodes: readonly NodeId[],
+    clients: readonly NodeId[],
+    { width, height, top }: Space,
+  ): Layout {
+    const whole = layOut(width, height, nodes, clients)
+    const isCovered = [...whole.clients.values()].some(
+      ({ x, y }) => top > 0 && y < top + 12 && x > width - buttonReachPx,
+    )
+    return isCovered ? lowered(layOut(width, height - top, nodes, clients), top) : whole
   }
-}
 
-/** A client that never acts is left out. The final reader appears in the final phase. */
-function isOnStage(run: Run, id: NodeId, row: number): boolean {
-  if (id !== finalReaderId) return run.active.has(id) || run.header.world === 'live'
-  return ['final', 'end'].includes(run.states.phases.after('phase', row) ?? '')
+  /** The ring stands in until the code for boxes has arrived, and for good if it cannot be loaded. */
+  #loadGroup(): void {
+    void import('./sites/group.ts').then(
+      ({ group }) => {
+        loadedGroup = group
+        this.#key = ''
+        this.#redraw()
+      },
+      () => {},
+    )
+  }
 }

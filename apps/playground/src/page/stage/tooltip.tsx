@@ -1,6 +1,11 @@
 import { For, type JSX } from 'solid-js'
-import type { Tip } from './describe.ts'
 import type { Point } from './geometry.ts'
+
+/** The content of a tooltip: a heading and a few lines. */
+export interface Tip {
+  readonly heading: string
+  readonly lines: readonly string[]
+}
 
 /** A tooltip with its anchor point and its container's size. */
 export interface PositionedTip {
@@ -31,12 +36,4 @@ export function Tooltip(props: { tooltip: PositionedTip }): JSX.Element {
       <For each={props.tooltip.tip.lines}>{(line) => <span>{line}</span>}</For>
     </div>
   )
-}
-
-/** An event's position relative to its current target, and that element's size. */
-export function pointerPosition(
-  event: MouseEvent,
-): Point & { readonly width: number; readonly height: number } {
-  const { left, top, width, height } = (event.currentTarget as HTMLElement).getBoundingClientRect()
-  return { x: event.clientX - left, y: event.clientY - top, width, height }
 }
