@@ -35,6 +35,8 @@ interface RunningClient<Op> {
   /** The operation that the loop has handed out, until it is invoked. */
   due?: PlannedOperation<Op> | undefined
   readonly isOpenLoop: boolean
+  /** The nodes that its running code was told. */
+  nodes?: readonly NodeId[]
   /** Set until a client that starts late has started: the time of its start, in microseconds. */
   startsAt?: number | undefined
   done: boolean
@@ -42,8 +44,7 @@ interface RunningClient<Op> {
 
 /** Runs the code of a run's clients. */
 export class Clients<Config, Op, Value> {
-  /** The nodes that a client is told when it starts. */
-  nodes: readonly NodeId[] = []
+  #nodes: readonly NodeId[] = []
   readonly #lab: Lab<Config, Op, Value>
   readonly #scenario: ResolvedScenario<Config, Op>
   readonly #world: SimWorld
@@ -64,6 +65,17 @@ export class Clients<Config, Op, Value> {
     this.#scenario = scenario
     this.#world = world
     this.#history = history
+  }
+
+  /** The nodes that a client is told when it starts. */
+  get nodes(): readonly NodeId[] {
+    return this.#nodes
+  }
+
+  /** A running client has other nodes than these, so it starts again between two operations. */
+  setNodes(nodes: readonly NodeId[]): void {
+    this.#nodes = nodes
+    for (const client of this.#all) this.#refresh(client)
   }
 
   get ids(): readonly NodeId[] {
@@ -103,7 +115,7 @@ export class Clients<Config, Op, Value> {
     const running: RunningClient<Op> = {
       port,
       operations,
-      recorder: this.#history.recorder(port, operations),
+      recorder: this.#history.recorder(port, operations, () => this.#refresh(running)),
       loop: client.loop && new Loop(client, healMs, work.timeoutMs),
       isOpenLoop: client.loop === 'open',
       done: operations.length === 0,
@@ -132,6 +144,7 @@ export class Clients<Config, Op, Value> {
     client.recorder = this.#history.recorder(port, client.operations, () => {
       const { begun, open } = client.recorder
       if (begun >= operations.length && open === 0) this.#finished(client)
+      else this.#refresh(client)
     })
     client.startsAt = microseconds(firstMs)
     this.#world.at(client.startsAt, () =>
@@ -152,12 +165,9 @@ export class Clients<Config, Op, Value> {
     this.#begin(client)
   }
 
-  /**
-   * Begins a round of final reads. The reader of the first round has been waiting since the start of the run.
-   * It is replaced if it is `isOutdated`, as is the reader of every later round.
-   */
-  beginFinalReads({ isOutdated }: { readonly isOutdated: boolean }): void {
-    if (this.#rounds.length === 0 && !isOutdated) {
+  /** Begins a round of final reads. The reader of the first round has been waiting since the start of the run. */
+  beginFinalReads(): void {
+    if (this.#rounds.length === 0) {
       this.#rounds.push(0)
       return
     }
@@ -193,6 +203,17 @@ export class Clients<Config, Op, Value> {
     })
   }
 
+  #refresh(client: RunningClient<Op>): void {
+    const isOutdated = (): boolean => client.nodes !== undefined && client.nodes !== this.#nodes
+    if (!isOutdated()) return
+    client.port.whenRunning(() => {
+      if (client.done || client.recorder.open > 0 || !isOutdated()) return
+      client.port.reset()
+      client.recorder.crashed()
+      this.#begin(client)
+    })
+  }
+
   get #finalReader(): RunningClient<Op> | undefined {
     return this.#all.find(({ port }) => port.id === finalReaderId)
   }
@@ -201,7 +222,8 @@ export class Clients<Config, Op, Value> {
   #begin(client: RunningClient<Op>): void {
     const { port, loop } = client
     const invokedBefore = client.recorder.invoked
-    const seat = { scenario: this.#scenario, port, nodes: this.nodes }
+    client.nodes = this.#nodes
+    const seat = { scenario: this.#scenario, port, nodes: this.#nodes }
     const work = loop === undefined ? this.#planned(client) : this.#looped(client, loop)
     void this.#lab.client({ ...seat, ...work }).then(
       () => {
@@ -227,7 +249,7 @@ export class Clients<Config, Op, Value> {
       operations: operations
         .slice(recorder.begun)
         .map(([at, op]) => [at <= elapsedMs ? 0 : at - startMs, op] as const),
-      record: recorder as Recorder<Op, Value>,
+      record: recorder,
     }
   }
 

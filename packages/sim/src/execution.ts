@@ -363,7 +363,7 @@ export class Execution<Config, Op, Value> {
     })
     for (const atMs of finalReadTimes(scenario)) world.at(microseconds(atMs), () => this.#read())
     const participants = this.#lab.processes(scenario)
-    this.#clients.nodes = participants.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
+    this.#clients.setNodes(participants.flatMap(({ is, id }) => (is === 'node' ? [id] : [])))
     for (const one of participants) {
       if (one.is === 'client') this.#clients.add(one)
       else if (one.joinsMs === undefined) world.add(one.id, one.build, one.replacement)
@@ -382,7 +382,7 @@ export class Execution<Config, Op, Value> {
     this.#hasLastingFaults = this.#faults.log.lasting.length > 0
     if (this.#hasLastingFaults) return this.#clients.skipFinalReads()
     this.#phase('final')
-    this.#clients.beginFinalReads({ isOutdated: this.#membership !== undefined })
+    this.#clients.beginFinalReads()
   }
 
   #members(): Membership<Config, Op> | undefined {
@@ -396,9 +396,7 @@ export class Execution<Config, Op, Value> {
         support,
         nodes: this.#clients.nodes,
         onJoin: () => this.#faults.extend(),
-        onChange: (nodes) => {
-          this.#clients.nodes = nodes
-        },
+        onChange: (nodes) => this.#clients.setNodes(nodes),
       })
     return this.#membership
   }

@@ -26,6 +26,13 @@ export const texts: Texts = new Proxy(en, {
   get: (_, key) => Reflect.get(catalogue(), key) as unknown,
 })
 
+/** The same for strings that are downloaded with one part of the page, so that a lesson does not wait for them. */
+export function textsOf<Part extends object>(english: Part, chinese: Part): Part {
+  return new Proxy(english, {
+    get: (_, key) => Reflect.get(language() === 'zh' ? chinese : english, key) as unknown,
+  })
+}
+
 /** Translates a string by its `id`, or else by a phrasebook, falling back to English. Reactive, like `texts`. */
 export function translate(text: string, id = ''): string {
   if (language() === 'en' || text === '') return text

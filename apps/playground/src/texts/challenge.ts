@@ -13,7 +13,6 @@ export const challenge = {
   progress: (done: number, all: number) => `${count.format(done)} of ${count.format(all)} passed`,
   fromLesson: 'Write it yourself',
   unknown: (id: string) => `There is no challenge called “${id}”.`,
-  notDownloaded: 'This part of the page could not be loaded. Check your connection and reload.',
 
   task: 'Task',
   place: (n: number, all: number) => `Challenge ${count.format(n)} of ${count.format(all)}`,

@@ -1,6 +1,5 @@
 // Over 450 lines: all UI strings in one place, so that a second language is a second file.
 import type { Relation } from '@lockstep/patterns/lab'
-import { challenge } from './challenge.ts'
 import { cluster } from './cluster.ts'
 import { kinds } from './kinds.ts'
 import { numbersIn } from './numbers.ts'
@@ -23,7 +22,7 @@ export const en = {
   clockMs: (us: number) => fixed3.format(us / 1000),
   ms: 'ms',
 
-  challenge,
+  notDownloaded: 'This part of the page could not be loaded. Check your connection and reload.',
 
   top: {
     edited: 'edited',

@@ -13,7 +13,6 @@ export const challengeZh: typeof challenge = {
   progress: (done, all) => `已通过 ${count.format(done)} / ${count.format(all)}`,
   fromLesson: '自己动手写',
   unknown: (id) => `没有名为“${id}”的挑战。`,
-  notDownloaded: '页面的这一部分无法加载。请检查网络连接，然后刷新页面。',
 
   task: '题目',
   place: (n, all) => `第 ${count.format(n)} 题，共 ${count.format(all)} 题`,

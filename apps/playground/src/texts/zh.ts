@@ -1,7 +1,6 @@
 // Over 450 lines, as in English: all UI strings in one place.
 import type { Texts } from './en.ts'
 import { numbersIn } from './numbers.ts'
-import { challengeZh } from './zh-challenge.ts'
 import { clusterZh } from './zh-cluster.ts'
 import { kindsZh } from './zh-kinds.ts'
 import { outsideZh } from './zh-outside.ts'
@@ -34,7 +33,7 @@ export const zh: Texts = {
   clockMs: (us) => fixed3.format(us / 1000),
   ms: '毫秒',
 
-  challenge: challengeZh,
+  notDownloaded: '页面的这一部分无法加载。请检查网络连接，然后刷新页面。',
 
   top: {
     edited: '已修改',

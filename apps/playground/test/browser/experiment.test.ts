@@ -73,21 +73,17 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
   afterAll(() => playground.end())
 
   /** Asks a question from the first page. */
-  function question(title: string, ask: (user: User, page: Page) => Promise<void>): void {
-    test(title, async () => {
-      const { page, errors } = await playground.open('?lang=en')
-      const user = new User(page)
-      await user.press('New experiment', 'link')
-      await ask(user, page)
-      expect(user.actions).toBeLessThanOrEqual(actionsMax)
-      expect(errors).toEqual([])
-      await page.close()
-    })
+  async function ask(question: (user: User, page: Page) => Promise<void>): Promise<void> {
+    const { page, errors } = await playground.open('?lang=en')
+    const user = new User(page)
+    await user.press('New experiment', 'link')
+    await question(user, page)
+    expect(user.actions).toBeLessThanOrEqual(actionsMax)
+    expect(errors).toEqual([])
+    await page.close()
   }
 
-  question(
-    'what does a write cost with two of five nodes 80 ms away, and when that site goes dark?',
-    async (user, page) => {
+  test('what does a write cost with two of five nodes 80 ms away, and when that site goes dark?', () => ask(async (user, page) => {
       await user.press('5', 'radio')
       await user.press('Add a site')
       await expect.poll(() => page.getByLabel('Nodes in west').inputValue(), patiently).toBe('2')
@@ -101,10 +97,9 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
       await expect.poll(async () => (await user.figure('put'))[0]?.[0], patiently).toBeLessThan(10)
       expect(await user.figure('leaders')).toEqual([[1]])
       expect(await user.reasons.innerText()).toMatch(/Linearizable[^]*Progress was not judged/)
-    },
-  )
+    }))
 
-  question('how do latency and messages change from three to seven nodes?', async (user, page) => {
+  test('how do latency and messages change from three to seven nodes?', () => ask(async (user, page) => {
     await user.press('Vary one setting')
     await user.type('Seeds', '1')
     const [three = 0, five = 0, seven = 0] = await user.varied('Messages per answer')
@@ -122,9 +117,9 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
 
     await user.press(/^Open the run with 7/)
     await expect.poll(() => user.figure('messages'), patiently).toEqual([[seven]])
-  })
+  }))
 
-  question('which is down longer after its leader crashes, Raft or ZAB?', async (user, page) => {
+  test('which is down longer after its leader crashes, Raft or ZAB?', () => ask(async (user, page) => {
     await user.press('Add a fault')
     await page.getByTestId('fault').getByText('still lasts').waitFor()
     await user.press('The same with ZAB')
@@ -137,9 +132,9 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
     await expect.poll(() => page.url(), patiently).toContain('versus=')
     await page.reload()
     await expect.poll(() => user.figure('outage'), patiently).toEqual(outages)
-  })
+  }))
 
-  question('does RedLock with five masters survive two restarts?', async (user, page) => {
+  test('does RedLock with five masters survive two restarts?', () => ask(async (user, page) => {
     await user.press('Locks', 'link')
     await page.getByRole('radiogroup', { name: /^Redis masters/ }).waitFor()
     await user.press('5', 'radio')
@@ -164,18 +159,18 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
     ])
     await page.locator('[data-testid=figures][aria-busy=false] [data-verdict=holds]').waitFor()
     expect(await user.reasons.innerText()).not.toContain('not judged')
-  })
+  }))
 
-  question('from which election timeout is a cluster stable, with 5 % loss?', async (user) => {
+  test('from which election timeout is a cluster stable, with 5 % loss?', () => ask(async (user) => {
     await user.type('Lost messages', '5')
     await user.press('Vary one setting')
     await user.choose('Setting', 'Election timeout')
     await user.type('Values', '55, 300')
     const [short = 0, long] = await user.varied('Changes of leader')
     expect([short > 0, long]).toEqual([true, 0])
-  })
+  }))
 
-  question('how does TCC compare with XA on one hot row?', async (user, page) => {
+  test('how does TCC compare with XA on one hot row?', () => ask(async (user, page) => {
     await user.press('Transactions', 'link')
     await user.type('Accounts (1 is a hot row)', '1')
     await user.press('Compare with a copy')
@@ -187,9 +182,9 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
     expect(await page.locator('[data-figure=transfer]').innerText()).toContain(
       `without ${rolledBack} not answered`,
     )
-  })
+  }))
 
-  question('a refused change keeps the form, and says why', async (user, page) => {
+  test('a refused change keeps the form, and says why', () => ask(async (user, page) => {
     await user.type('Nodes', '26')
     expect(await page.getByRole('alert').innerText()).toBe(
       'Nodes: give a whole number from 1 to 25.',
@@ -206,11 +201,9 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
     await user.press('Remove: n3 crashes')
     await user.press('Undo')
     await page.getByTestId('fault').getByText('n3 crashes').waitFor()
-  })
+  }))
 
-  question(
-    'a chart is read by keyboard, and a long variation can be cancelled',
-    async (user, page) => {
+  test('a chart is read by keyboard, and a long variation can be cancelled', () => ask(async (user, page) => {
       await page.getByRole('slider', { name: /^Over time/ }).press('ArrowRight')
       expect(await page.getByTestId('readout').innerText()).toMatch(
         /^2 s: \d+ answers per second, p50 /,
@@ -224,8 +217,7 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
         .locator('[data-testid=variation][data-state=cancelled]')
         .getByText(/some runs are missing/)
         .waitFor()
-    },
-  )
+    }))
 
   test('a lesson continues as an experiment', async () => {
     const { page } = await playground.open('?lang=en&experiment=raft-leader-crash')

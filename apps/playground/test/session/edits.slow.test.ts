@@ -74,7 +74,7 @@ describe.each(labs.map((lab) => [lab.name, lab]))('the lab %s', (name, lab) => {
     expect((await run(lab, brief(lab))).verdicts.map(({ is }) => is)).not.toContain('violated')
     const unconditional = {
       ...lab,
-      form: { ...lab.form, settings: lab.form.settings.map(({ applies: _, ...one }) => one) },
+      form: { ...lab.form, settings: lab.form.settings.map((one) => ({ ...one, applies: undefined })) },
     }
     const offered = settingsOf(unconditional, blankScenario(lab)).map((one) => one.name)
     expect(offered).toEqual(expect.arrayContaining(lab.form.settings.map((one) => one.name)))
@@ -107,7 +107,10 @@ test('a Raft cluster keeps its data while all its nodes are replaced', async () 
     const [kind, node] = change.split(' ')
     return { do: kind, node, at: 1000 + 1000 * index, lasts: true }
   })
-  const result = await run(raft, { ...brief(raft), faults, finalReadsMs: [9000] })
+  const hand = [900, 7000].map((at) => [at, { type: 'put', key: 'x', value: String(at) }])
+  const result = await run(raft, { ...brief(raft), faults, hand, finalReadsMs: [9000] })
+  const own = result.history.filter(({ client }) => client.startsWith('you'))
+  expect(own.map(({ type }) => type)).toEqual(['invoke', 'ok', 'invoke', 'ok'])
   expect(result.verdicts.map(({ fact }) => fact.say)).toEqual([
     'check.parts-hold',
     'live',

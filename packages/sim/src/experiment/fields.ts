@@ -10,13 +10,13 @@ import { isProfile, isScripted, writeOut } from '../write-out.ts'
 import { withFault, withOneFinalRead } from './edits.ts'
 import { withPlaced } from './placement.ts'
 import { configLimits, type Limits } from './schema-limits.ts'
-import type { Section, Setting } from './settings.ts'
+import type { Section, Setting } from './setting.ts'
 
 /** A setting that can be changed. */
 export interface Field extends Setting {
   /** False if it has no effect under the other settings. */
   readonly applies: boolean
-  set(scenario: Scenario, value: SettingValue): Scenario
+  readonly set: (scenario: Scenario, value: SettingValue) => Scenario
 }
 
 const count = (min: number, max: number): Limits => ({ type: 'number', isInteger: true, min, max })

@@ -1,4 +1,4 @@
-import type { Setting } from './settings.ts'
+import type { Setting } from './setting.ts'
 
 /** The parts of a Valibot schema that say which values it takes. */
 interface Inspected {

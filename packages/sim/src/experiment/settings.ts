@@ -10,36 +10,7 @@ import { parseScenario } from '../scenario-parse.ts'
 import { writeOut } from '../write-out.ts'
 import { type Field, fieldsOf } from './fields.ts'
 import { withoutAbsentees } from './placement.ts'
-
-/** The part of the form in which a setting stands. `more` is folded away. */
-export type Section =
-  | 'run'
-  | 'servers'
-  | 'sites'
-  | 'network'
-  | 'load'
-  | 'settings'
-  | 'faults'
-  | 'more'
-
-/** One value of a scenario that the user can change. A name that ends in `Ms` is a time. */
-export interface Setting {
-  /** A key of the lab's config, such as `masters`, or a path in the scenario, such as `net.loss`. */
-  readonly name: string
-  readonly section: Section
-  /** A few English words. Without them, the name is shown. */
-  readonly label?: string
-  readonly type: 'number' | 'boolean' | 'choice' | 'text'
-  readonly value: SettingValue
-  /** Whether it has no default, so that it can be `null`. */
-  readonly isOptional?: boolean
-  readonly min?: number
-  readonly max?: number
-  readonly isInteger?: boolean
-  readonly choices?: readonly (string | number)[]
-  /** The values over which it is varied by default. */
-  readonly values?: readonly number[]
-}
+import type { Setting } from './setting.ts'
 
 /** The settings that have an effect on a scenario, with their values. */
 export function settingsOf(lab: Lab, scenario: Scenario): readonly Setting[] {

@@ -82,7 +82,7 @@ test('values are lists and ranges, within a limit', () => {
   expect(parseValues('3, 5，7 xa')).toEqual(['3', '5', '7', 'xa'])
   expect(parseValues('0..0.3:0.1,1..2')).toEqual(['0', '0.1', '0.2', '0.3', '1', '2'])
   for (const bad of ['', '5..1', '1..2:0', '1..25'])
-    expect(() => parseValues(bad), bad).toThrow('values')
+    expect(() => parseValues(bad)).toThrow('values')
   expect(() => variantsOf([1], 1, 51)).toThrow('at most 50')
 })
 

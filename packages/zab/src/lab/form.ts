@@ -1,6 +1,17 @@
 import type { Form, SettingDeclaration } from '@lockstep/sim'
 import { drawKeyOperation, keyLoadMix, keyLoadSettings } from '@lockstep/sim/internal'
+import { zabDefaults } from '../core/config.ts'
 import type { LabOp, LabValue, ZabLabConfig } from './work.ts'
+
+/**
+ * Lessons show the paper's broadcast, but figures should be those of the library. Clients wait as long as Raft's,
+ * so that the two can be compared.
+ */
+export const blankConfig: Partial<ZabLabConfig> = {
+  commitsEarly: zabDefaults.commitsEarly,
+  resendMs: zabDefaults.resendMs,
+  attemptTimeoutMs: 400,
+}
 
 /** The settings that the form offers first for any ensemble. */
 export const ensembleSettings: readonly SettingDeclaration[] = [
@@ -10,10 +21,10 @@ export const ensembleSettings: readonly SettingDeclaration[] = [
   ...keyLoadSettings,
 ]
 
-/** The new experiment of ZAB. Its clients are as patient as Raft's, so that the two can be compared. */
+/** The new experiment of ZAB. */
 export const form: Form<ZabLabConfig, LabOp, LabValue> = {
   name: 'ZAB',
-  blank: { config: { attemptTimeoutMs: 400 } },
+  blank: { config: blankConfig },
   settings: ensembleSettings,
   load: { mix: keyLoadMix, operation: drawKeyOperation },
   leaderMark: 'became leader',

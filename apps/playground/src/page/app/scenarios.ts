@@ -64,7 +64,7 @@ async function openLink(
 ): Promise<void> {
   model.select(undefined)
   const codec = await import('./decode-link.ts').catch(() => undefined)
-  if (codec === undefined) return model.notices.show(texts.challenge.notDownloaded, 'error')
+  if (codec === undefined) return model.notices.show(texts.notDownloaded, 'error')
   try {
     const scenario = codec.decodeLink(fragment)
     // An address may name an experiment of another area than its scenario. Then its guide does not fit.

@@ -4,6 +4,7 @@ import { cards } from '../../challenges/cards.ts'
 import { useApp } from '../app/context.ts'
 import { Notices } from '../panels/notices.tsx'
 import { Link } from '../parts/link.tsx'
+import { challengeTexts } from '../app/challenge-texts.ts'
 import { texts } from '../texts.ts'
 import { Bar } from './bar.tsx'
 import { Workspace } from './workspace.tsx'
@@ -16,13 +17,13 @@ export function Challenges(): JSX.Element {
   const card = createMemo(() => cards.find(({ id }) => id === view.challenge().challenge))
   const title = (): string | undefined => ((one) => one && wordsOf(one).title)(card())
   createEffect(() => {
-    document.title = `${title() ?? texts.challenge.all} · ${texts.product}`
+    document.title = `${title() ?? challengeTexts.all} · ${texts.product}`
   })
   return (
     <div class={card() === undefined ? 'home' : 'challenge'}>
       <Bar>
         <Show when={title()}>
-          <Link to={{ screen: 'challenge' }}>{texts.challenge.all}</Link>
+          <Link to={{ screen: 'challenge' }}>{challengeTexts.all}</Link>
           <strong>{title()}</strong>
         </Show>
       </Bar>
@@ -42,16 +43,16 @@ function List(): JSX.Element {
       <Link to={{}} class="to-map">
         ‹ {texts.home.open}
       </Link>
-      <h1>{texts.challenge.all}</h1>
-      <p class="lead">{texts.challenge.lead}</p>
+      <h1>{challengeTexts.all}</h1>
+      <p class="lead">{challengeTexts.lead}</p>
       <Show when={view.challenge().challenge}>
-        {(id) => <p role="alert">{texts.challenge.unknown(id().slice(0, 64))}</p>}
+        {(id) => <p role="alert">{challengeTexts.unknown(id().slice(0, 64))}</p>}
       </Show>
       <div class="area">
         <For each={[false, true]}>
           {(showsProtocols) => (
             <section>
-              <h2>{showsProtocols ? texts.challenge.protocols : texts.challenge.rules}</h2>
+              <h2>{showsProtocols ? challengeTexts.protocols : challengeTexts.rules}</h2>
               <ol>
                 <For each={cards.filter((card) => isProtocol(card) === showsProtocols)}>
                   {(card) => <Entry card={card} />}
@@ -77,7 +78,7 @@ function Entry(props: { card: ChallengeCard }): JSX.Element {
             fallback={card.id === 'blank' ? '+' : cards.indexOf(card) + 1}
           >
             <span aria-hidden="true">✓</span>
-            <span class="sr-only">{texts.challenge.results.passed}</span>
+            <span class="sr-only">{challengeTexts.results.passed}</span>
           </Show>
         </span>
         <span class="what">

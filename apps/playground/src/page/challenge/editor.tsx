@@ -4,7 +4,7 @@ import { bracketMatching, indentOnInput } from '@codemirror/language'
 import { Compartment, EditorState } from '@codemirror/state'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { createEffect, type JSX, onCleanup, onMount } from 'solid-js'
-import { texts } from '../texts.ts'
+import { challengeTexts } from '../app/challenge-texts.ts'
 import { type LineNote, editorTheme, showNote } from './editor-theme.ts'
 
 /** A TypeScript editor. Without `onChange` its code can only be read. Tab leaves it, as it leaves every control. */
@@ -50,7 +50,7 @@ export function Editor(props: {
     onCleanup(() => view.destroy())
     createEffect(() => {
       const named = EditorView.contentAttributes.of({
-        'aria-label': texts.challenge.editor,
+        'aria-label': challengeTexts.editor,
         tabindex: '0',
       })
       view.dispatch({ effects: label.reconfigure(named) })

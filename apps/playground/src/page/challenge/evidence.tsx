@@ -4,6 +4,7 @@ import { sayNote } from '../../challenges/sentences.ts'
 import { useApp } from '../app/context.ts'
 import { countUpTo } from '../run/changes.ts'
 import { translateFact } from '../translate-run.ts'
+import { challengeTexts } from '../app/challenge-texts.ts'
 import { language, texts } from '../texts.ts'
 
 const logLinesShown = 12
@@ -22,17 +23,15 @@ export function Evidence(props: { saved: SavedRun; children: JSX.Element }): JSX
       </div>
       <Show when={verdict}>{(one) => <p>{translateFact(model.run(), one())}</p>}</Show>
       <Show when={note}>
-        {(one) => <p>{texts.challenge.note(sayNote(one().fact, language()), one().line)}</p>}
+        {(one) => <p>{challengeTexts.note(sayNote(one().fact, language()), one().line)}</p>}
       </Show>
-      <Show when={why}>
-        {(one) => <p>{texts.challenge.stop(one()[language()] ?? one().en)}</p>}
-      </Show>
+      <Show when={why}>{(one) => <p>{challengeTexts.stop(one()[language()] ?? one().en)}</p>}</Show>
       <Show when={isExcerpt}>
-        <p class="hint">{texts.challenge.saved.excerpt}</p>
+        <p class="hint">{challengeTexts.saved.excerpt}</p>
       </Show>
       <Show when={operations.length > 0}>
         <section>
-          <h2>{texts.challenge.saved.evidence}</h2>
+          <h2>{challengeTexts.saved.evidence}</h2>
           <For each={operations}>
             {({ client, text, invokedAt, endedAt = invokedAt }) => (
               <button type="button" class="link" onClick={() => goTo(endedAt)}>
@@ -45,7 +44,7 @@ export function Evidence(props: { saved: SavedRun; children: JSX.Element }): JSX
       {props.children}
       <Show when={output.length > 0} fallback={<Logs saved={props.saved} />}>
         <section>
-          <h2>{texts.challenge.output}</h2>
+          <h2>{challengeTexts.output}</h2>
           <pre>{output.join('\n')}</pre>
         </section>
       </Show>
@@ -74,7 +73,7 @@ function Logs(props: { saved: SavedRun }): JSX.Element {
   return (
     <Show when={logs.length > 0}>
       <section>
-        <h2>{texts.challenge.saved.logs}</h2>
+        <h2>{challengeTexts.saved.logs}</h2>
         <pre data-testid="node-logs">{shown()}</pre>
       </section>
     </Show>

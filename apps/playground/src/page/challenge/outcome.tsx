@@ -3,7 +3,8 @@ import { For, Index, type JSX, Show } from 'solid-js'
 import type { ChallengeCard } from '../../challenges/card.ts'
 import type { Progress, Report } from '../../challenges/grading/report.ts'
 import { noteSentences, sayNote } from '../../challenges/sentences.ts'
-import { language, translate, texts } from '../texts.ts'
+import { challengeTexts } from '../app/challenge-texts.ts'
+import { language, translate } from '../texts.ts'
 import type { Attempt } from './attempts.ts'
 import { wordsOf } from '../app/challenge-words.ts'
 
@@ -50,24 +51,24 @@ export function Outcome(props: {
   }
   const note = (): string | undefined => {
     const { fact, line } = report().note ?? {}
-    return fact && texts.challenge.note(sayNote(fact, language()), line)
+    return fact && challengeTexts.note(sayNote(fact, language()), line)
   }
   const why = (): string | undefined => report().why?.[language()] ?? report().why?.en
   return (
     <div class="graded" data-testid="graded" data-result={report().result}>
-      <h2>{texts.challenge.results[report().result]}</h2>
-      <Show when={goal()}>{(line) => <p>{texts.challenge.missed(line())}</p>}</Show>
-      <Show when={verdictOf(report())}>{(line) => <p>{texts.challenge.stop(line())}</p>}</Show>
+      <h2>{challengeTexts.results[report().result]}</h2>
+      <Show when={goal()}>{(line) => <p>{challengeTexts.missed(line())}</p>}</Show>
+      <Show when={verdictOf(report())}>{(line) => <p>{challengeTexts.stop(line())}</p>}</Show>
       {/* The editor shows a note that has a line, for as long as the code is the same. */}
       <p classList={{ 'sr-only': report().note?.line !== undefined && !props.isStale }}>{note()}</p>
-      <Show when={why()}>{(line) => <p class="why">{texts.challenge.stop(line())}</p>}</Show>
+      <Show when={why()}>{(line) => <p class="why">{challengeTexts.stop(line())}</p>}</Show>
       <p class="hint">
-        {originOf(report())} {props.attempt.isPictureLost === true && texts.challenge.noPicture}{' '}
-        {props.isStale && texts.challenge.stale}
+        {originOf(report())} {props.attempt.isPictureLost === true && challengeTexts.noPicture}{' '}
+        {props.isStale && challengeTexts.stale}
       </p>
       <Show when={report().output.length > 0}>
         <details>
-          <summary>{texts.challenge.output}</summary>
+          <summary>{challengeTexts.output}</summary>
           <pre>{report().output.join('\n')}</pre>
         </details>
       </Show>
@@ -88,13 +89,13 @@ function verdictOf({ verdict, recording }: Report): string | undefined {
 function originOf({ result, tried, found, recording, verdict, isFoundBySearch }: Report): string {
   if (result === 'passed') {
     return (
-      texts.challenge.tried(tried) + (tried.states === 0 ? ` ${texts.challenge.notSearched}` : '')
+      challengeTexts.tried(tried) + (tried.states === 0 ? ` ${challengeTexts.notSearched}` : '')
     )
   }
-  if (isFoundBySearch === true) return texts.challenge.bySearch
+  if (isFoundBySearch === true) return challengeTexts.bySearch
   if (found !== undefined)
-    return texts.challenge.bySeed(found.seed, found.steps, recording?.steps ?? found.steps)
+    return challengeTexts.bySeed(found.seed, found.steps, recording?.steps ?? found.steps)
   if (result === 'error') return ''
-  if (verdict !== undefined || tried.inputs === 0) return texts.challenge.byScenario
-  return recording === undefined ? texts.challenge.byInput : texts.challenge.byCall
+  if (verdict !== undefined || tried.inputs === 0) return challengeTexts.byScenario
+  return recording === undefined ? challengeTexts.byInput : challengeTexts.byCall
 }

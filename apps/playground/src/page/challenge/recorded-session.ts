@@ -2,7 +2,7 @@ import type { Scenario } from '@lockstep/sim'
 import type { Recording } from '../../challenges/grading/recording.ts'
 import { type FromSession, protocolVersion, type ToSession } from '../../session/protocol.ts'
 import type { Connect } from '../session/transport.ts'
-import { texts } from '../texts.ts'
+import { challengeTexts } from '../app/challenge-texts.ts'
 
 /** A placeholder scenario, which the model requires even for a recording. */
 export function scenarioOf({ lab, seed, nodes }: Recording): Scenario {
@@ -29,7 +29,7 @@ function responsesTo(incoming: ToSession, recording: Recording): readonly FromSe
   const { request } = incoming
   if (incoming.type === 'open') return runMessages(request, recording)
   if (incoming.type !== 'tell') {
-    return [{ type: 'refused', request, code: 'recorded', text: texts.challenge.recorded }]
+    return [{ type: 'refused', request, code: 'recorded', text: challengeTexts.recorded }]
   }
   const [, description = { text: '' }] =
     recording.told.findLast(([row]) => row <= incoming.row) ?? []

@@ -13,6 +13,7 @@ import { Notices } from '../panels/notices.tsx'
 import { Pictures } from '../pictures/pictures.tsx'
 import { StepCaption } from '../pictures/step-caption.tsx'
 import { findingsOf } from '../run/findings.ts'
+import { challengeTexts } from '../app/challenge-texts.ts'
 import { texts } from '../texts.ts'
 import { windowOf } from './time-window.ts'
 import { connectRecording, scenarioOf } from './recorded-session.ts'
@@ -54,7 +55,7 @@ export function Replay(props: {
   return (
     <AppContext.Provider value={app}>
       {props.children}
-      <section class="replay" aria-label={texts.challenge.run}>
+      <section class="replay" aria-label={challengeTexts.run}>
         <div class="row jumps">
           <Show when={callRow() >= 0}>
             <button
@@ -63,7 +64,7 @@ export function Replay(props: {
               data-testid="to-call"
               onClick={() => model.player.pauseAt(callRow())}
             >
-              {texts.challenge.toCall}
+              {challengeTexts.toCall}
             </button>
           </Show>
           <Show when={violationRow() !== undefined}>

@@ -5,6 +5,7 @@ import { useApp } from '../app/context.ts'
 import { readFile } from '../app/read-file.ts'
 import { Notices } from '../panels/notices.tsx'
 import { Prose } from '../parts/prose.tsx'
+import { challengeTexts } from '../app/challenge-texts.ts'
 import { texts } from '../texts.ts'
 import { Bar } from './bar.tsx'
 import { Evidence } from './evidence.tsx'
@@ -19,7 +20,7 @@ export function SavedRunScreen(): JSX.Element {
     const text = await reading.catch(() => '')
     if (text === undefined) return
     const run = readSavedRun(text)
-    if (run === undefined) model.notices.show(texts.challenge.saved.unreadable(name), 'error')
+    if (run === undefined) model.notices.show(challengeTexts.saved.unreadable(name), 'error')
     else setSaved(run)
   }
   const pick = (file: File): Promise<void> =>
@@ -35,26 +36,26 @@ export function SavedRunScreen(): JSX.Element {
     )
   })
   createEffect(() => {
-    document.title = `${saved()?.title ?? texts.challenge.saved.title} · ${texts.product}`
+    document.title = `${saved()?.title ?? challengeTexts.saved.title} · ${texts.product}`
   })
   return (
     <div class={saved() === undefined ? 'home' : 'challenge saved-run'}>
       <Bar>
-        <strong>{texts.challenge.saved.title}</strong>
+        <strong>{challengeTexts.saved.title}</strong>
       </Bar>
       <Show
         when={saved()}
         keyed
         fallback={
           <main>
-            <h1>{texts.challenge.saved.title}</h1>
-            <Prose text={texts.challenge.saved.lead} />
+            <h1>{challengeTexts.saved.title}</h1>
+            <Prose text={challengeTexts.saved.lead} />
             <Picker onPick={(file) => void pick(file)} />
           </main>
         }
       >
         {(run) => (
-          <ErrorBoundary fallback={<p class="hint">{texts.challenge.noPicture}</p>}>
+          <ErrorBoundary fallback={<p class="hint">{challengeTexts.noPicture}</p>}>
             <Replay report={run} recording={run.recording} pictures={picturesOf(run)}>
               <Evidence saved={run}>
                 <Picker onPick={(file) => void pick(file)} />
@@ -85,7 +86,7 @@ function Picker(props: { onPick: (file: File) => void }): JSX.Element {
   return (
     <p>
       <button type="button" class="button large" onClick={() => input.click()}>
-        {texts.challenge.saved.open}
+        {challengeTexts.saved.open}
       </button>
       <input
         ref={(element) => {

@@ -2,7 +2,8 @@ import { decodeLink } from '@lockstep/sim'
 import { type Accessor, createEffect, createMemo, createSignal } from 'solid-js'
 import { type ChallengeCard, codeLengthMax, starterOf } from '../../challenges/card.ts'
 import { useApp } from '../app/context.ts'
-import { language, texts } from '../texts.ts'
+import { challengeTexts } from '../app/challenge-texts.ts'
+import { language } from '../texts.ts'
 import { createDraft, type Draft } from './draft.ts'
 
 /** The code in the editor. Shared code and the solution replace the draft only on request. */
@@ -22,7 +23,7 @@ export function createSource(card: ChallengeCard): Source {
   const linked = createMemo(() => codeIn(link()))
   createEffect(() => {
     if (link() !== undefined && linked() === undefined)
-      model.notices.show(texts.challenge.badLink, 'error')
+      model.notices.show(challengeTexts.badLink, 'error')
   })
   const kind = createMemo(() => {
     if (isSolution()) return 'solution'

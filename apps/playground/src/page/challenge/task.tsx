@@ -8,6 +8,7 @@ import { useApp } from '../app/context.ts'
 import { copyLink } from '../app/history.ts'
 import { Link } from '../parts/link.tsx'
 import { Prose } from '../parts/prose.tsx'
+import { challengeTexts } from '../app/challenge-texts.ts'
 import { texts } from '../texts.ts'
 import type { Source } from './source.ts'
 import { wordsOf } from '../app/challenge-words.ts'
@@ -30,11 +31,11 @@ export function Task(props: Props): JSX.Element {
     void copyLink(app, { ...homeAddress, screen: 'challenge', challenge: card.id, link })
   }
   return (
-    <aside class="story-panel panel" aria-label={texts.challenge.task}>
+    <aside class="story-panel panel" aria-label={challengeTexts.task}>
       <div class="story-head">
         <h1>{words().title}</h1>
         <Show when={card.id !== 'blank'}>
-          <p class="meta">{texts.challenge.place(cards.indexOf(card) + 1, cards.length - 1)}</p>
+          <p class="meta">{challengeTexts.place(cards.indexOf(card) + 1, cards.length - 1)}</p>
         </Show>
       </div>
       <div class="task">
@@ -52,7 +53,7 @@ export function Task(props: Props): JSX.Element {
           disabled={hints() >= words().hints.length}
           onClick={() => setHints(hints() + 1)}
         >
-          {texts.challenge.hint}
+          {challengeTexts.hint}
         </button>
         <Show when={card.solution !== card.starter}>
           <button
@@ -61,16 +62,16 @@ export function Task(props: Props): JSX.Element {
             data-testid="solution"
             onClick={source.showSolution}
           >
-            {texts.challenge.solution}
+            {challengeTexts.solution}
           </button>
         </Show>
         <button type="button" class="button large" data-testid="copy-code-link" onClick={share}>
-          {texts.challenge.copyLink}
+          {challengeTexts.copyLink}
         </button>
       </div>
       <Show when={isPassed() || source.kind() === 'solution'}>
         <div class="takeaways" data-testid="explanation">
-          <h2>{texts.challenge.why}</h2>
+          <h2>{challengeTexts.why}</h2>
           <Prose text={words().explanation} />
         </div>
       </Show>
@@ -93,7 +94,7 @@ function Goals(props: Omit<Props, 'source'>): JSX.Element {
   }
   return (
     <div class="goals">
-      <h2>{texts.challenge.toPass}</h2>
+      <h2>{challengeTexts.toPass}</h2>
       <ul>
         <For each={props.card.goals}>
           {({ id }) => (
@@ -116,8 +117,8 @@ function Reference(props: { card: ChallengeCard }): JSX.Element {
     <>
       <Show when={area === 'protocols'}>
         <details class="node-help" open>
-          <summary>{texts.challenge.nodeHelp}</summary>
-          <For each={texts.challenge.nodeLines}>{(line) => <Prose text={line} />}</For>
+          <summary>{challengeTexts.nodeHelp}</summary>
+          <For each={challengeTexts.nodeLines}>{(line) => <Prose text={line} />}</For>
         </details>
       </Show>
       <span class="spring" />
@@ -125,12 +126,12 @@ function Reference(props: { card: ChallengeCard }): JSX.Element {
         <For each={lessons}>
           {(experiment) => (
             <Link to={{ screen: 'lesson', experiment }}>
-              {texts.challenge.lesson(model.words().experiments[experiment]?.title ?? experiment)}
+              {challengeTexts.lesson(model.words().experiments[experiment]?.title ?? experiment)}
             </Link>
           )}
         </For>
-        <strong>{texts.challenge.contained}</strong>
-        <Prose text={texts.challenge.terminal(id)} />
+        <strong>{challengeTexts.contained}</strong>
+        <Prose text={challengeTexts.terminal(id)} />
       </div>
     </>
   )

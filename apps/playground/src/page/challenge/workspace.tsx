@@ -4,7 +4,8 @@ import { type ChallengeCard, starterOf } from '../../challenges/card.ts'
 import { sayNote } from '../../challenges/sentences.ts'
 import { useApp } from '../app/context.ts'
 import { saveFile } from '../app/save-file.ts'
-import { language, texts } from '../texts.ts'
+import { challengeTexts } from '../app/challenge-texts.ts'
+import { language } from '../texts.ts'
 import { type Attempts, createAttempts } from './attempts.ts'
 import type { LineNote } from './editor-theme.ts'
 import { Editor } from './editor.tsx'
@@ -65,7 +66,7 @@ export function Workspace(props: { card: ChallengeCard }): JSX.Element {
         <Show when={attempts.last()?.report} keyed>
           {(report) =>
             report.recording && (
-              <ErrorBoundary fallback={<p class="hint">{texts.challenge.noPicture}</p>}>
+              <ErrorBoundary fallback={<p class="hint">{challengeTexts.noPicture}</p>}>
                 <Replay
                   report={report}
                   recording={report.recording}
@@ -94,14 +95,14 @@ function EditorToolbar(props: { card: ChallengeCard; source: Source }): JSX.Elem
         when={source.kind() === 'draft'}
         fallback={
           <span>
-            {source.kind() === 'link' ? texts.challenge.fromLink : texts.challenge.isSolution}
+            {source.kind() === 'link' ? challengeTexts.fromLink : challengeTexts.isSolution}
           </span>
         }
       >
         <code>{file}</code>
       </Show>
       <Show when={source.draft.isUnsaved()}>
-        <span role="alert">{texts.challenge.unsaved}</span>
+        <span role="alert">{challengeTexts.unsaved}</span>
       </Show>
       <span class="spring" />
       <Show
@@ -109,10 +110,10 @@ function EditorToolbar(props: { card: ChallengeCard; source: Source }): JSX.Elem
         fallback={
           <>
             <button type="button" class="link" data-testid="keep-code" onClick={keep}>
-              {texts.challenge.keep}
+              {challengeTexts.keep}
             </button>
             <button type="button" class="link" data-testid="to-draft" onClick={source.showDraft}>
-              {texts.challenge.toDraft}
+              {challengeTexts.toDraft}
             </button>
           </>
         }
@@ -120,10 +121,10 @@ function EditorToolbar(props: { card: ChallengeCard; source: Source }): JSX.Elem
         <button
           type="button"
           class="link"
-          title={texts.challenge.resetHint}
+          title={challengeTexts.resetHint}
           onClick={() => source.draft.set(starterOf(card, language()))}
         >
-          {texts.challenge.reset}
+          {challengeTexts.reset}
         </button>
         <button
           type="button"
@@ -131,7 +132,7 @@ function EditorToolbar(props: { card: ChallengeCard; source: Source }): JSX.Elem
           data-testid="save-code"
           onClick={() => saveFile(file, source.code(), 'text/plain')}
         >
-          {card.id === 'blank' ? texts.challenge.saveLab : texts.challenge.save}
+          {card.id === 'blank' ? challengeTexts.saveLab : challengeTexts.save}
         </button>
       </Show>
     </div>
@@ -147,20 +148,20 @@ function Controls(props: { attempts: Attempts; onRun: () => void }): JSX.Element
         type="button"
         class="button large primary"
         data-testid="try"
-        title={texts.challenge.tryHint}
+        title={challengeTexts.tryHint}
         onClick={() => (attempts.isRunning() ? attempts.stop() : props.onRun())}
       >
-        <Show when={!attempts.isRunning()} fallback={texts.challenge.cancel}>
+        <Show when={!attempts.isRunning()} fallback={challengeTexts.cancel}>
           <Play size={16} />
-          {texts.challenge.try}
+          {challengeTexts.try}
         </Show>
       </button>
       <ProgressStrip progress={attempts.progress()} report={attempts.last()?.report} />
       <Show when={attempts.isRunning()}>
-        <span class="hint">{texts.challenge.stages[stage()]}</span>
+        <span class="hint">{challengeTexts.stages[stage()]}</span>
       </Show>
       <Show when={attempts.isUnavailable()}>
-        <span role="alert">{texts.challenge.unavailable}</span>
+        <span role="alert">{challengeTexts.unavailable}</span>
       </Show>
     </div>
   )

@@ -1,6 +1,6 @@
 import { For, type JSX } from 'solid-js'
 import { ticksBetween } from '../pictures/ticks.ts'
-import { amount } from './words.ts'
+import { amount } from '../form/words.ts'
 
 /** The width of the numbers left of a plot. */
 export const axisWidth = 44

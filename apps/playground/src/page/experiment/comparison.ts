@@ -5,7 +5,7 @@ import { canonical } from '../app/canonical.ts'
 import type { App } from '../app/context.ts'
 import { localizedError } from '../session/session.ts'
 import { texts } from '../texts.ts'
-import { labelOf, valueText, words } from './words.ts'
+import { labelOf, valueText, words } from '../form/words.ts'
 
 /** A kept run, A, beside the one that the form changes, B. */
 export interface Comparison {

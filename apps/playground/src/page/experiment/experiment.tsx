@@ -15,11 +15,11 @@ import { Link } from '../parts/link.tsx'
 import { PageButtons } from '../parts/page-buttons.tsx'
 import { StepCaption } from '../pictures/step-caption.tsx'
 import { texts } from '../texts.ts'
-import { createEditor, type Editor } from './editor.ts'
-import { SettingField } from './fields.tsx'
-import { Form } from './form.tsx'
+import { createEditor, type Editor } from '../form/editor.ts'
+import { SettingField } from '../form/fields.tsx'
+import { Form } from '../form/form.tsx'
 import { Results } from './results.tsx'
-import { systemName, words } from './words.ts'
+import { systemName, words } from '../form/words.ts'
 
 const halves = ['setup', 'results'] as const
 

@@ -6,7 +6,7 @@ import { ticksBetween } from '../pictures/ticks.ts'
 import { speakerOf } from '../translate-run.ts'
 import { axisWidth, type Band, heightOf, scaleOf, ValueAxis } from './axis.tsx'
 import type { Column } from './summary.tsx'
-import { amount, milliseconds, moment, words } from './words.ts'
+import { amount, milliseconds, moment, words } from '../form/words.ts'
 
 const height = 216
 const plotHeight = 66

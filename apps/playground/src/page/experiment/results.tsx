@@ -6,12 +6,12 @@ import { saveFile } from '../app/save-file.ts'
 import { CentreState } from '../panels/centre-state.tsx'
 import { Pictures } from '../pictures/pictures.tsx'
 import { type Comparison, createComparison, differencesOf } from './comparison.ts'
-import type { Editor } from './editor.ts'
+import type { Editor } from '../form/editor.ts'
 import { OverTime } from './over-time.tsx'
 import { type Column, Costs, Summary } from './summary.tsx'
 import { createVariation, type Study } from './variation.ts'
 import { Vary } from './vary.tsx'
-import { systemName, words } from './words.ts'
+import { systemName, words } from '../form/words.ts'
 
 const tabs = ['time', 'vary', 'costs'] as const
 type Tab = (typeof tabs)[number]

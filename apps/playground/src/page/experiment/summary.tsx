@@ -5,9 +5,9 @@ import { useApp } from '../app/context.ts'
 import { openInspector } from '../app/focus.ts'
 import { texts } from '../texts.ts'
 import { translateFact } from '../translate-run.ts'
-import type { Editor } from './editor.ts'
-import { EndFaults } from './fault-list.tsx'
-import { amount, milliseconds, words } from './words.ts'
+import type { Editor } from '../form/editor.ts'
+import { EndFaults } from '../form/fault-list.tsx'
+import { amount, milliseconds, words } from '../form/words.ts'
 
 /** A run whose figures are shown: the current one, or A or B of a comparison. */
 export interface Column {

@@ -6,9 +6,9 @@ import { useApp } from '../app/context.ts'
 import { createSize } from '../pictures/size.ts'
 import { texts, translateMessage } from '../texts.ts'
 import { axisWidth, type Band, heightOf, scaleOf, ValueAxis } from './axis.tsx'
-import type { Editor } from './editor.ts'
+import type { Editor } from '../form/editor.ts'
 import type { Series, Study } from './variation.ts'
-import { amount, labelOf, metricLabel, valueText, words } from './words.ts'
+import { amount, labelOf, metricLabel, valueText, words } from '../form/words.ts'
 
 /** The runs of one value in one series. */
 interface Point {

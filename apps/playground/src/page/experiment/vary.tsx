@@ -3,11 +3,11 @@ import { defaultValues, metricsOf, parseValues, variationLimits } from '@lockste
 import { createEffect, createMemo, createSignal, type JSX, on, Show, untrack } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { texts } from '../texts.ts'
-import type { Editor } from './editor.ts'
-import { ChoiceField } from './fields.tsx'
+import type { Editor } from '../form/editor.ts'
+import { ChoiceField } from '../form/fields.tsx'
 import { type Plan, readPlan, type Variation } from './variation.ts'
 import { VaryResults } from './vary-results.tsx'
-import { labelOf, metricLabel, scaled, unitOf, words } from './words.ts'
+import { labelOf, metricLabel, scaled, unitOf, words } from '../form/words.ts'
 
 interface VaryProps {
   editor: Editor
@@ -66,7 +66,10 @@ export function Vary(props: VaryProps): JSX.Element {
       if (text === undefined || !ready || untrack(variation.study) !== undefined) return
       const plan = readPlan(text)
       const varied = plan && editor.setting(plan.setting)
-      if (plan === undefined || varied === undefined) return void setProblem(texts.share.badLink)
+      if (plan === undefined || varied === undefined) {
+        setProblem(texts.share.badLink)
+        return
+      }
       setDraft({ ...plan, values: valuesText(varied, plan.values), seeds: String(plan.seeds) })
       start(plan, varied)
     }),

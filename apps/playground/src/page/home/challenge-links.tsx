@@ -4,7 +4,7 @@ import type { ChallengeCard } from '../../challenges/card.ts'
 import { useApp } from '../app/context.ts'
 import { Sketch } from './sketch.tsx'
 import { Link } from '../parts/link.tsx'
-import { texts } from '../texts.ts'
+import { challengeTexts } from '../app/challenge-texts.ts'
 import { passKey, wordsOf } from '../app/challenge-words.ts'
 
 const onMap = ['lock-fence', 'raft-commit', 'at-most-once', 'abd-register', 'paxos', 'blank']
@@ -29,9 +29,9 @@ export function ChallengeTile(): JSX.Element {
     <section>
       <Link to={{ screen: 'challenge' }} data-testid="challenges">
         <Sketch kind="code" />
-        <h2>{texts.challenge.onMap}</h2>
+        <h2>{challengeTexts.onMap}</h2>
         <span class="meta">
-          {cards().length > 0 && texts.challenge.progress(passed(), graded().length)}
+          {cards().length > 0 && challengeTexts.progress(passed(), graded().length)}
         </span>
       </Link>
       <Titles cards={cards().filter(({ id }) => onMap.includes(id))} />
@@ -48,7 +48,7 @@ export function LessonChallenges(): JSX.Element {
   return (
     <Show when={own().length > 0}>
       <div class="takeaways to-challenges">
-        <h2>{texts.challenge.fromLesson}</h2>
+        <h2>{challengeTexts.fromLesson}</h2>
         <Titles cards={own()} />
       </div>
     </Show>

@@ -26,7 +26,7 @@ export function download<Module extends object>(request: () => Promise<Module>):
           keyed
           fallback={
             <p class="centre-state" role={hasFailed() ? 'alert' : undefined}>
-              {hasFailed() ? texts.challenge.notDownloaded : texts.loading}
+              {hasFailed() ? texts.notDownloaded : texts.loading}
             </p>
           }
         >

@@ -22,15 +22,16 @@ import {
 /** The main picture of the run, with a tab for each other one. The workbench begins with the ring. */
 export function Pictures(props: { run: Run }): JSX.Element {
   const { model, view, guide } = useApp()
+  // `model.run` signals new rows, although the run stays the same object.
+  const run = (): Run => model.run() ?? props.run
+  const nodes = createMemo(() => run().everyNode, [], { equals: (a, b) => a.join() === b.join() })
   const staging = createMemo((): Staging => {
     const card = model.experiment()
     const own = card?.kind === 'simulated' ? card.staging : {}
     return view.screen() === 'lesson'
       ? { ...own, ...guide.steps()[guide.index()] }
-      : { ...own, hidesRoutine: false, logs: props.run.everyNode }
+      : { ...own, hidesRoutine: false, logs: nodes() }
   })
-  // `model.run` signals new rows, although the run stays the same object.
-  const run = (): Run => model.run() ?? props.run
   const kinds = createMemo(() => kindsOf(run()))
   const main = (): readonly PictureKind[] => {
     if (view.screen() === 'experiment') return ['ring']

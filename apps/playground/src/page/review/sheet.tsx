@@ -35,7 +35,7 @@ export function Sheet(props: { chapter: Chapter }): JSX.Element {
       <h2>{texts.lesson.remember}</h2>
       <Show when={lessons.error !== undefined}>
         <p class="problem" role="alert">
-          {texts.challenge.notDownloaded}
+          {texts.notDownloaded}
         </p>
       </Show>
       <div class="sheet-columns">

@@ -24,6 +24,6 @@ export async function loadMenu(
   ...[model, view, target]: Parameters<MenuFor>
 ): Promise<ReturnType<MenuFor>> {
   await loadControls()
-  if (controls() === undefined) model.notices.show(texts.challenge.notDownloaded, 'error')
+  if (controls() === undefined) model.notices.show(texts.notDownloaded, 'error')
   return controls()?.menuFor(model, view, target)
 }

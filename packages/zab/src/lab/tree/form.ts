@@ -1,12 +1,12 @@
 import type { Form } from '@lockstep/sim'
 import { drawKeyOperation, keyLoadMix } from '@lockstep/sim/internal'
-import { ensembleSettings } from '../form.ts'
+import { blankConfig, ensembleSettings } from '../form.ts'
 import type { TreeLabConfig, TreeLabOp, TreeLabValue } from './work.ts'
 
 /** The new experiment of ZooKeeper. Clients create the znodes, then set them and read from their own servers. */
 export const form: Form<TreeLabConfig, TreeLabOp, TreeLabValue> = {
   name: 'ZooKeeper',
-  blank: { config: { attemptTimeoutMs: 400 } },
+  blank: { config: blankConfig },
   settings: [...ensembleSettings, { name: 'sessionTimeoutMs', label: 'Session timeout' }],
   load: {
     mix: keyLoadMix,

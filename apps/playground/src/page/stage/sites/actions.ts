@@ -13,7 +13,7 @@ export function siteActions(
   site: Site,
   sites: readonly Site[],
 ): readonly Action[] {
-  const labels = siteTexts()
+  const labels = siteTexts
   const { name } = site
   const node = siteTarget(name)
   const down = site.nodes.filter((id) => run.statusAt(id, row) === 'down')
@@ -41,8 +41,8 @@ export function siteLinkActions(run: Run, row: number, a: Site, b: Site): readon
   const offers = [
     ['cut', cut !== 'all', texts.do.cutBoth],
     ['mend', cut !== 'none', texts.do.mendBoth],
-    ['hold', held !== 'all', siteTexts().hold],
-    ['release', held !== 'none', siteTexts().release],
+    ['hold', held !== 'all', siteTexts.hold],
+    ['release', held !== 'none', siteTexts.release],
   ] as const
   return offers
     .filter(([, isOffered]) => isOffered)

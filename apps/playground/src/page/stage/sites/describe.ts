@@ -7,14 +7,14 @@ import { siteTexts } from './texts.ts'
 
 /** Says that a site is down or cut off; empty if it is neither. */
 export function outageOf(run: Run, row: number, site: Site, sites: readonly Site[]): string {
-  return siteTexts().outage(isDown(run, row, site), isCutOff(run, row, site, sites))
+  return siteTexts.outage(isDown(run, row, site), isCutOff(run, row, site, sites))
 }
 
 /** Says that all links between two sites are cut or held; empty if they are not. */
 export function faultBetween(run: Run, row: number, a: Site, b: Site): string {
   const links = linksBetween(a, b)
   const fault = (['cut', 'held'] as const).find((one) => extentOf(run, row, links, one) === 'all')
-  return fault === undefined ? '' : siteTexts()[fault]
+  return fault === undefined ? '' : siteTexts[fault]
 }
 
 /** The scenario's link between two sites, or within one. */
@@ -24,7 +24,7 @@ export function linkBetween(run: Run, a: Site, b: Site): SiteLink | undefined {
 
 /** The delay and the loss of a link, in a few words each. */
 export function figuresOf(link: SiteLink | undefined): { delay: string; loss: string } {
-  const labels = siteTexts()
+  const labels = siteTexts
   return {
     delay: link === undefined ? labels.noDelay : labels.delay(link.delayMs),
     loss: link?.loss === undefined || link.loss === 0 ? '' : labels.loss(link.loss),
@@ -33,7 +33,7 @@ export function figuresOf(link: SiteLink | undefined): { delay: string; loss: st
 
 /** A site's state, its size, and its links to all others. */
 export function describeSite(run: Run, row: number, site: Site, sites: readonly Site[]): Tip {
-  const labels = siteTexts()
+  const labels = siteTexts
   const links = sites.flatMap((other) => {
     const link = linkBetween(run, site, other)
     if (link === undefined) return []
@@ -50,7 +50,7 @@ export function describeSite(run: Run, row: number, site: Site, sites: readonly 
 export function describeSiteLink(run: Run, row: number, a: Site, b: Site): Tip {
   const link = linkBetween(run, a, b)
   const { delay, loss } = figuresOf(link)
-  const oneWay = link === undefined ? delay : siteTexts().oneWay(delay)
+  const oneWay = link === undefined ? delay : siteTexts.oneWay(delay)
   return {
     heading: `${a.name} ↔ ${b.name}`,
     lines: [faultBetween(run, row, a, b), oneWay, loss].filter(Boolean),

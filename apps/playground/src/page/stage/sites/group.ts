@@ -31,7 +31,7 @@ export function group(run: Run, row: number, space: Space): Grouping {
     layout,
     regions: [],
     draw: (context, _run, _row, theme) => {
-      const text = siteTexts().clients(all.clients.length)
+      const text = siteTexts.clients(all.clients.length)
       if (layout.caption) drawCaption(context, layout.caption, text, theme, theme.background)
     },
     shown: (_run, _row, routes) => routes,
@@ -86,7 +86,7 @@ class SitePicture implements Grouping {
     theme: CanvasTheme,
     hovered: Region | undefined,
   ): void {
-    const labels = siteTexts()
+    const labels = siteTexts
     const lines = this.#lines.map(({ line, a, b, region }) => {
       const { delay, loss } = figuresOf(linkBetween(run, a, b))
       const fault = faultBetween(run, row, a, b)
@@ -127,7 +127,7 @@ class SitePicture implements Grouping {
 }
 
 function noteOn(run: Run, site: Site): string {
-  if (site.nodes.length + site.clients.length === 0) return siteTexts().empty
+  if (site.nodes.length + site.clients.length === 0) return siteTexts.empty
   const inside = linkBetween(run, site, site)
-  return inside === undefined ? '' : siteTexts().inside(figuresOf(inside).delay)
+  return inside === undefined ? '' : siteTexts.inside(figuresOf(inside).delay)
 }

@@ -3,12 +3,9 @@ import type { Scenario, Setting, SettingValue } from '@lockstep/sim'
 import type { LabCard } from '../../session/protocol.ts'
 import { experiment as en, type ExperimentTexts } from '../../texts/experiment.ts'
 import { experiment as zh } from '../../texts/zh-experiment.ts'
-import { language, texts, translate } from '../texts.ts'
+import { texts, textsOf, translate } from '../texts.ts'
 
-/** Reactive, like `texts`. */
-export const words: ExperimentTexts = new Proxy(en, {
-  get: (_, key) => Reflect.get(language() === 'zh' ? zh : en, key) as unknown,
-})
+export const words: ExperimentTexts = textsOf(en, zh)
 
 /** A figure with three or four digits that matter; a dash if the run does not have it. */
 export function amount(value: number | null | undefined): string {

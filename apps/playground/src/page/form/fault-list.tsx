@@ -9,9 +9,9 @@ import { labOf } from '../app/lab.ts'
 import type { Model } from '../app/model.ts'
 import { IconButton } from '../parts/icon-button.tsx'
 import { speakerOf } from '../translate-run.ts'
-import type { Editor } from './editor.ts'
+import type { Editor } from '../form/editor.ts'
 import { type Candidates, type FaultKind, hasDuration, newFault, ofKind } from './fault-kinds.ts'
-import { CheckField, ChoiceField, NumberField } from './fields.tsx'
+import { CheckField, ChoiceField, NumberField } from '../form/fields.tsx'
 import { moment, words } from './words.ts'
 
 const pageSize = 30

@@ -1,6 +1,6 @@
 import type { Setting, SettingValue } from '@lockstep/sim'
 import { createEffect, For, type JSX, Match, Show, Switch } from 'solid-js'
-import type { Editor } from './editor.ts'
+import type { Editor } from '../form/editor.ts'
 import { labelOf, scaled, unitOf, words } from './words.ts'
 
 interface NumberProps {

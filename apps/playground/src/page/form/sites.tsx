@@ -4,8 +4,8 @@ import { createMemo, For, Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { IconButton } from '../parts/icon-button.tsx'
 import { participantName } from '../translate-run.ts'
-import type { Editor } from './editor.ts'
-import { ChoiceField, SettingField, TextInput } from './fields.tsx'
+import type { Editor } from '../form/editor.ts'
+import { ChoiceField, SettingField, TextInput } from '../form/fields.tsx'
 import { words } from './words.ts'
 
 /** The sites with their nodes, the links between them, and the place of each participant. */
