@@ -13,8 +13,8 @@ import { checkFlaws } from './flaws.ts'
 import { replayRows, type Replay, writeReplay } from './replay.ts'
 import { repeated, integerBetween } from './terminal/arguments.ts'
 import { expectationOf } from './terminal/expectation.ts'
-import { setOption } from './terminal/live-options.ts'
 import { labelled, printDiagnostic, printJson, printTable } from './terminal/output.ts'
+import { setOption } from './terminal/set-option.ts'
 import { exit, flagOf, UsageError } from './terminal/usage.ts'
 
 /** The bounds that have flags of their own. */

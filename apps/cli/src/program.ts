@@ -10,6 +10,7 @@ const commands: Readonly<Record<string, () => Promise<(root: Command) => void>>>
   play: async () => (await import('./play.ts')).addPlay,
   list: async () => (await import('./list.ts')).addList,
   run: async () => (await import('./run.ts')).addRun,
+  vary: async () => (await import('./vary/vary.ts')).addVary,
   swarm: async () => (await import('./swarm.ts')).addSwarm,
   explore: async () => (await import('./explore.ts')).addExplore,
   campaign: async () => (await import('./campaign/campaign.ts')).addCampaign,

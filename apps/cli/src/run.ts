@@ -6,29 +6,47 @@ import type { Expression } from '@lockstep/patterns/behavioral/interpreter/expre
 import {
   encodeLink,
   type Experiment,
+  type Figures,
+  figuresOf,
   type Lab,
   type Run,
   run,
   type Scenario,
   ScenarioError,
+  settingsOf,
   unknownTargets,
   writeOut,
 } from '@lockstep/sim'
+import { metricsOf } from '@lockstep/sim/internal'
 import type { Command } from 'commander'
 import { type FirstHold, runUntil } from '@lockstep/playground/conditions'
-import { condition, repeated, seed } from './terminal/arguments.ts'
+import { figureLines, type SkippedFault, skippedFaults } from './figure-lines.ts'
+import { condition } from './terminal/arguments.ts'
+import { writeCsv } from './terminal/csv-file.ts'
 import { type Expectation, expectationOf, mismatchOf } from './terminal/expectation.ts'
-import { labelled, printDiagnostic, printJson, printLine, table } from './terminal/output.ts'
+import {
+  labelled,
+  printDiagnostic,
+  printJson,
+  printLine,
+  printTable,
+  table,
+} from './terminal/output.ts'
 import { pageUrl } from './page-url.ts'
 import { runTraced, tracedTarget } from './run-traced.ts'
-import { checkFlaws } from './flaws.ts'
-import { resolveTarget, type Target } from './target.ts'
+import {
+  cannotRun,
+  orUsageError,
+  resolveScenario,
+  type ScenarioFlags,
+  withScenarioFlags,
+} from './scenario-options.ts'
+import { settingRows } from './setting-rows.ts'
 import { exit, UsageError } from './terminal/usage.ts'
 
-interface RunOptions {
-  readonly lab?: string
-  readonly seed?: number
-  readonly flaw?: readonly string[]
+interface RunOptions extends ScenarioFlags {
+  readonly settings?: boolean
+  readonly csv?: string
   readonly trace?: string
   readonly until?: Expression
   readonly json?: boolean
@@ -39,13 +57,10 @@ const otherVersion =
   'Another version of Lockstep may have made this scenario. A seed gives the same run only in the same version, so the verdict can differ.'
 
 export function addRun(program: Command): void {
-  program
-    .command('run')
-    .description('Runs an experiment or a scenario once, and checks it.')
-    .argument('<target>', 'an experiment, a scenario file, a link, or the file of a lab')
-    .option('--lab <file>', 'the file of your own lab, if the target belongs to it')
-    .option('--seed <number>', 'run it under another seed', seed)
-    .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
+  withScenarioFlags(program.command('run'))
+    .description('Runs an experiment or a scenario once, checks it, and prints its figures.')
+    .option('--settings', 'list the settings with their values and limits, and run nothing')
+    .option('--csv <file>', 'write the figures to a file')
     .option('--trace <file>', 'write every event of the run to a file, one JSON object per line')
     .option(
       '--until <condition>',
@@ -53,34 +68,60 @@ export function addRun(program: Command): void {
       condition,
     )
     .option('--json', 'print one JSON document')
-    .addHelpText('after', '\nExample:\n  lockstep run raft-leader-crash --seed 7')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  lockstep run raft-leader-crash --seed 7\n  lockstep run raft --new --set nodes=5',
+    )
     .action(runCommand)
 }
 
 async function runCommand(name: string, options: RunOptions): Promise<void> {
   const traced = tracedTarget(name)
   if (traced !== undefined) return runTraced(traced, { ...options })
-  const target = await resolveTarget(name, options.lab)
-  const { lab, experiment } = target
-  const scenario = adjusted(target, options)
+  const { target, scenario } = await resolveScenario(name, options)
+  const { lab } = target
+  if (options.settings === true) return printSettings(lab, scenario, options)
+  // What an experiment expects is true only of its own settings.
+  const experiment = options.set === undefined ? target.experiment : undefined
   warnOfUnknownTargets(lab, scenario)
-  const rows = options.trace === undefined ? 'none' : 'all'
+  const rows = options.trace === undefined ? 'columns' : 'all'
   const { result, first } = await runOnce(lab, scenario, rows, options.until).catch(asUsage)
+  const figures = figuresOf(lab, result)
   if (options.trace !== undefined) await writeTrace(options.trace, result)
+  if (options.csv !== undefined) {
+    const row = { lab: lab.name, seed: scenario.seed, verdict: result.verdict.is }
+    await writeCsv(options.csv, [{ ...row, ...metricsOf(figures) }])
+  }
   const expected = expectationFor(options, scenario, experiment)
   const missed = options.until !== undefined && first === undefined
   const unexpected = mismatchOf(result.verdict, expected, result.marks, experiment)
   const mismatch = unexpected ?? (missed ? 'the condition never held' : undefined)
-  const isReplay = target.isStored && options.seed === undefined && options.flaw === undefined
+  const isReplay = target.isStored && (options.seed ?? options.flaw ?? options.set) === undefined
   const caveat = isReplay && unexpected !== undefined ? otherVersion : undefined
   const until = options.until && { condition: options.until.text, first }
+  const findings = { mismatch, until, figures, skipped: skippedFaults(lab, scenario, result) }
   if (options.json === true) {
-    printJson({ ...report(name, scenario, result, expected, mismatch, until), note: caveat })
+    printJson({ ...report(name, scenario, result, expected, findings), note: caveat })
   } else {
-    for (const line of lines(titleOf(lab, name), scenario, result, mismatch, until)) printLine(line)
+    for (const line of lines(titleOf(lab, name), scenario, result, findings)) printLine(line)
     if (caveat !== undefined) printLine(`\n${caveat}`)
   }
   process.exitCode = mismatch === undefined ? exit.expected : exit.unexpected
+}
+
+function printSettings(lab: Lab, scenario: Scenario, { json }: RunOptions): void {
+  const settings = orUsageError(cannotRun, () => settingsOf(lab, scenario))
+  if (json === true) printJson({ lab: lab.name, settings })
+  else printTable(settingRows(settings))
+}
+
+/** What a report says beside the run's own result. */
+interface Findings {
+  /** Why the result is not the expected one. */
+  readonly mismatch: string | undefined
+  readonly until: UntilResult | undefined
+  readonly figures: Figures
+  readonly skipped: readonly SkippedFault[]
 }
 
 /** A condition, and the first moment at which it holds. */
@@ -92,7 +133,7 @@ interface UntilResult {
 async function runOnce(
   lab: Lab,
   scenario: Scenario,
-  rows: 'none' | 'all',
+  rows: 'columns' | 'all',
   until: Expression | undefined,
 ): Promise<{ readonly result: Run; readonly first: FirstHold | undefined }> {
   const options = { keeping: { rows } }
@@ -101,8 +142,7 @@ async function runOnce(
 }
 
 function asUsage(error: unknown): never {
-  if (error instanceof ScenarioError)
-    throw new UsageError(`This scenario cannot run. ${error.message}`)
+  if (error instanceof ScenarioError) throw new UsageError(`${cannotRun} ${error.message}`)
   if (error instanceof ExpressionError)
     throw new UsageError(`The condition cannot be evaluated. ${error.message}`)
   throw error
@@ -115,15 +155,6 @@ function warnOfUnknownTargets(lab: Lab, scenario: Scenario): void {
     printDiagnostic(
       `The guide points at '${target}'. Use logs, verdict, or one of: ${participants.join(', ')}.`,
     )
-  }
-}
-
-function adjusted({ lab, scenario }: Target, { seed: given, flaw = [] }: RunOptions): Scenario {
-  checkFlaws(lab, flaw)
-  return {
-    ...scenario,
-    ...(given === undefined ? {} : { seed: given }),
-    ...(flaw.length === 0 ? {} : { flaws: flaw }),
   }
 }
 
@@ -141,8 +172,7 @@ function report(
   scenario: Scenario,
   result: Run,
   expected: Expectation,
-  mismatch: string | undefined,
-  until: UntilResult | undefined,
+  { mismatch, until, figures, skipped }: Findings,
 ): object {
   const { verdict, verdicts, marks, steps, operations, messages, end, traceHash } = result
   return {
@@ -166,6 +196,8 @@ function report(
     endMs: end / 1000,
     traceHash,
     link: encodeLink(scenario),
+    figures,
+    skippedFaults: skipped,
   }
 }
 
@@ -173,8 +205,7 @@ function lines(
   title: string,
   scenario: Scenario,
   result: Run,
-  mismatch: string | undefined,
-  until: UntilResult | undefined,
+  { mismatch, until, figures, skipped }: Findings,
 ): string[] {
   const { verdict, verdicts, marks, steps, operations, messages, end, traceHash } = result
   const flaws = scenario.flaws ?? []
@@ -191,6 +222,11 @@ function lines(
         'Marks',
         Array.from(marks, ([mark, count]) => `${mark}: ${count}`),
       ),
+      ...labelled(
+        'Faults',
+        skipped.map(({ atMs, text }) => `at ${atMs} ms: ${text}`),
+      ),
+      ...labelled('Figures', figureLines(figures)),
       [
         'Run',
         `${steps} steps, ${operations} operations, ${messages} messages, ${(end / 1e6).toFixed(1)} virtual seconds`,

@@ -8,13 +8,16 @@ import {
   parseScenario,
   type Scenario,
   ScenarioError,
+  settingsOf,
+  type SettingValue,
   swarmScenario,
+  withSettings,
 } from '@lockstep/sim'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { checkFlaws } from './flaws.ts'
 import { repeated, seed, integerBetween } from './terminal/arguments.ts'
-import { setOption } from './terminal/live-options.ts'
 import { printDiagnostic } from './terminal/output.ts'
+import { setOption } from './terminal/set-option.ts'
 import { UsageError } from './terminal/usage.ts'
 
 export interface SwarmFlags {
@@ -23,7 +26,7 @@ export interface SwarmFlags {
   readonly flaw?: readonly string[]
   readonly fault?: readonly FaultKind[]
   readonly nodes?: number
-  readonly set?: Readonly<Record<string, unknown>>
+  readonly set?: Readonly<Record<string, SettingValue>>
   readonly workers: number
   readonly json?: boolean
 }
@@ -78,12 +81,31 @@ export async function resolveSwarm(
   }
   const { nodes, set } = options
   if (nodes === undefined && set === undefined) return { lab, scenario: defaults }
-  const config = { ...defaults.config, ...set }
-  const chosen = { ...defaults, ...(nodes !== undefined && { nodes }), config }
   try {
-    return { lab, scenario: parseScenario(chosen, [lab]) }
+    const sized = { ...defaults, ...(nodes !== undefined && { nodes }) }
+    return { lab, scenario: withSwarmSettings(lab, sized, set ?? {}) }
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error
     throw new UsageError(`The lab cannot run with these options: ${error.message}`)
   }
+}
+
+/**
+ * The keys of the lab's config are set directly. `withSettings` would refuse one that has no effect beside the
+ * settings of one seed, although other seeds draw other settings.
+ */
+function withSwarmSettings(
+  lab: Lab,
+  scenario: Scenario,
+  set: Readonly<Record<string, SettingValue>>,
+): Scenario {
+  const names = settingsOf(lab, lab.scenario).map(({ name }) => name)
+  const isConfig = ([name]: readonly [string, SettingValue]): boolean =>
+    Object.hasOwn(lab.config, name) || !(names.includes(name) || name.includes('.'))
+  const entries = Object.entries(set)
+  const config = { ...scenario.config, ...Object.fromEntries(entries.filter(isConfig)) }
+  const configured = parseScenario({ ...scenario, config }, [lab])
+  const others = Object.fromEntries(entries.filter((entry) => !isConfig(entry)))
+  if ('seed' in others) throw new UsageError('Choose the first seed with --seed.')
+  return entries.every(isConfig) ? configured : withSettings(lab, configured, others)
 }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import {
+  blankScenario,
   decodeLink,
   type Experiment,
   type Lab,
@@ -41,6 +42,13 @@ export async function resolveTarget(target: string, labFile: string | undefined)
   return { lab, scenario, experiment, isStored: experiment === undefined }
 }
 
+/** The blank experiment of a lab, by the lab's name or file. `labFile` adds a lab to the areas. */
+export async function blankTarget(source: string, labFile: string | undefined): Promise<Target> {
+  const own = labFile === undefined ? undefined : await loadLab(labFile)
+  const lab = own?.name === source ? own : await loadLab(source)
+  return { lab, scenario: blankScenario(lab), experiment: undefined, isStored: false }
+}
+
 /** The ID in a page URL that has no scenario of its own, or else the target itself. */
 export function experimentIdOf(target: string): string {
   const inAddress = fragmentOf(target) ? undefined : /[?&]experiment=([\w-]+)/.exec(target)?.[1]
@@ -54,7 +62,7 @@ function fragmentOf(target: string): string | undefined {
 
 async function readScenario(target: string, known: readonly Lab[]): Promise<Scenario> {
   try {
-    return parseScenario(await readData(target), known)
+    return parseScenario(await readData(target, known), known)
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error
     const hint = error.path === 'lab' ? '\nName the file of your own lab with --lab.' : ''
@@ -62,12 +70,14 @@ async function readScenario(target: string, known: readonly Lab[]): Promise<Scen
   }
 }
 
-async function readData(target: string): Promise<unknown> {
+async function readData(target: string, known: readonly Lab[]): Promise<unknown> {
   if (!existsSync(target)) {
     const fragment = fragmentOf(target)
     if (fragment !== undefined) return decodeLink(fragment)
+    const isLab = known.some(({ name }) => name === target)
+    const hint = isLab ? "\nAdd --new to start from this lab's blank experiment." : ''
     throw new UsageError(
-      `There is no experiment and no file called '${experimentIdOf(target)}'. 'lockstep list' shows the experiments.`,
+      `There is no experiment and no file called '${experimentIdOf(target)}'. 'lockstep list' shows the experiments.${hint}`,
     )
   }
   const text = await readText(target)

@@ -1,7 +1,8 @@
 /** Options shared by the live cluster commands. */
 import { type LogLevel, logLevels } from '@lockstep/cluster'
-import { type Command, InvalidArgumentError, Option } from 'commander'
+import { type Command, Option } from 'commander'
 import { repeated, integerBetween } from './arguments.ts'
+import { setOption } from './set-option.ts'
 
 /** The command-line options of live nodes. */
 export interface LiveFlags {
@@ -30,29 +31,6 @@ export function secretFileOption(): Option {
     '--secret-file <file>',
     'holds a secret that everybody who connects must know (openssl rand -hex 32); chmod 600',
   )
-}
-
-/** The option that changes a setting of the lab. */
-export function setOption(): Option {
-  const text = 'a setting of the lab; may be given more than once'
-  return new Option('--set <name=value>', text).argParser(setting)
-}
-
-/** Collects settings. The last value of a name wins. */
-function setting(
-  text: string,
-  before: Readonly<Record<string, unknown>> = {},
-): Readonly<Record<string, unknown>> {
-  const cut = text.indexOf('=')
-  if (cut < 1) throw new InvalidArgumentError('Write it as name=value.')
-  return { ...before, [text.slice(0, cut)]: valueOf(text.slice(cut + 1)) }
-}
-
-/** Parses a boolean, a number or a string. */
-function valueOf(text: string): unknown {
-  if (text === 'true' || text === 'false') return text === 'true'
-  const number = Number(text)
-  return text === '' || Number.isNaN(number) ? text : number
 }
 
 /** The option of a node that may bootstrap a cluster. */

@@ -48,10 +48,20 @@ describe('swarm', () => {
   test('the number of nodes and the settings reach the runs', async () => {
     await inDirectory(async (directory) => {
       const out = join(directory, 'found.json')
-      const chosen = ['--nodes', '2', '--set', 'observers=1', '--flaw', 'counter-runs-over']
+      const chosen = [
+        '--nodes',
+        '2',
+        '--set',
+        'observers=1',
+        '--set',
+        'work.timeoutMs=2345',
+        '--flaw',
+        'counter-runs-over',
+      ]
       await lockstep(['swarm', 'zab', ...chosen, '--out', out])
-      const { nodes, config } = JSON.parse(await readFile(out, 'utf8'))
+      const { nodes, config, work } = JSON.parse(await readFile(out, 'utf8'))
       expect([nodes <= 2, config]).toMatchObject([true, { observers: 1, counterMax: 8 }])
+      expect(work.timeoutMs).toBe(2345)
     })
   })
 

@@ -97,16 +97,26 @@ describe('bad usage ends with exit code 2, one sentence that says how to mend it
 })
 
 describe('help', () => {
-  test.for(['play', 'list', 'run', 'swarm', 'cluster', 'node', 'kv', 'id', 'lock', 'tx', 'bench'])(
-    '%s explains itself with an example',
-    async (command) => {
-      const { code, stdout, stderr } = await lockstep([command, '--help'])
-      expect(stdout).toContain(`Usage: lockstep ${command}`)
-      expect(stdout).toMatch(/Examples?:\n {2}lockstep /)
-      expect(stderr).toBe('')
-      expect(code).toBe(0)
-    },
-  )
+  test.for([
+    'play',
+    'list',
+    'run',
+    'vary',
+    'swarm',
+    'cluster',
+    'node',
+    'kv',
+    'id',
+    'lock',
+    'tx',
+    'bench',
+  ])('%s explains itself with an example', async (command) => {
+    const { code, stdout, stderr } = await lockstep([command, '--help'])
+    expect(stdout).toContain(`Usage: lockstep ${command}`)
+    expect(stdout).toMatch(/Examples?:\n {2}lockstep /)
+    expect(stderr).toBe('')
+    expect(code).toBe(0)
+  })
 })
 
 test('a reader that goes away early ends the command quietly', async () => {

@@ -1,0 +1,92 @@
+import { counted } from '@lockstep/process/internal'
+import type { SettingValue } from '@lockstep/sim'
+import { type Spread, spreadOf } from '@lockstep/sim/internal'
+import { figuresNote, figureText } from '../figure-lines.ts'
+import { table } from '../terminal/output.ts'
+import type { VariantRun } from './measure.ts'
+import type { Plan } from './plan.ts'
+
+/** The runs of one value, over all seeds. */
+export interface Point {
+  readonly value: SettingValue
+  /** How many runs reached each verdict. */
+  readonly verdicts: Readonly<Record<string, number>>
+  /** The operations of all its runs, and those among them that no percentile includes. */
+  readonly operations: number
+  readonly notAnswered: number
+  /** By the path of the figure; `null` if no run has it. */
+  readonly figures: Readonly<Record<string, Spread | null>>
+}
+
+/** A point for each value that has run. */
+export function pointsOf(
+  { values }: Plan,
+  runs: readonly VariantRun[],
+  paths: readonly string[],
+): readonly Point[] {
+  return values.flatMap((value) => {
+    const own = runs.filter((one) => one.value === value)
+    const sum = (path: string): number =>
+      own.reduce((total, { metrics }) => total + (metrics[path] ?? 0), 0)
+    const verdicts: Record<string, number> = {}
+    for (const { verdict } of own) verdicts[verdict] = (verdicts[verdict] ?? 0) + 1
+    const point = {
+      value,
+      verdicts,
+      operations: sum('total.count'),
+      notAnswered: sum('total.failed') + sum('total.unanswered'),
+      figures: Object.fromEntries(paths.map((path) => [path, spreadOf(own, path) ?? null])),
+    }
+    return own.length === 0 ? [] : [point]
+  })
+}
+
+export function variationLines(
+  plan: Plan,
+  runs: readonly VariantRun[],
+  paths: readonly string[],
+): string[] {
+  const rows = pointsOf(plan, runs, paths).map((point) => [
+    String(point.value),
+    ...paths.map((path) => spreadText(point.figures[path] ?? null)),
+    `${point.notAnswered} of ${point.operations}`,
+    Object.entries(point.verdicts)
+      .map(([is, count]) => `${is}: ${count}`)
+      .join(', '),
+  ])
+  const planned = counted(plan.variants.length, 'run')
+  const failures = table(failureRows(plan, runs))
+  return [
+    ...table([[plan.setting, ...paths, 'not answered', 'verdicts'], ...rows]),
+    '',
+    'Each figure is the median over the seeds, with its range.',
+    figuresNote,
+    ...(failures.length === 0 ? [] : ['', ...failures]),
+    ...(runs.length === plan.variants.length
+      ? []
+      : ['', `Incomplete: interrupted after ${runs.length} of ${planned}.`]),
+  ]
+}
+
+function spreadText(spread: Spread | null): string {
+  if (spread === null) return '-'
+  const [min, median, max] = [spread.min, spread.median, spread.max].map(figureText)
+  const range = min === max ? '' : ` (${min}..${max})`
+  const missing = spread.missing === 0 ? '' : `, none in ${counted(spread.missing, 'run')}`
+  return `${median}${range}${missing}`
+}
+
+/** The first run of each value that is violated, and the first that is unknown. */
+function failureRows({ setting, values }: Plan, runs: readonly VariantRun[]): string[][] {
+  return values.flatMap((value) =>
+    ['violated', 'unknown'].flatMap((is) => {
+      const first = runs.find((one) => one.value === value && one.verdict === is)
+      if (first?.failure === undefined) return []
+      return [
+        ['Verdict', `${is} with ${setting}=${value}, seed ${first.seed}`],
+        ['', first.failure.text],
+        ['Replay', first.failure.replay],
+      ]
+    }),
+  )
+}
