@@ -86,6 +86,11 @@ export const benches: Readonly<Record<string, Bench>> = {
       gatewayOutstanding: 64,
     })
   },
+  fidelity: async () => {
+    const { benchFidelity } = await import('./fidelity/fidelity.ts')
+    const { experiments } = await import('./fidelity/experiments.ts')
+    return benchFidelity(experiments, { measureMs: 20_000 })
+  },
   zab: async () => {
     const { benchZab } = await import('./zab.ts')
     return benchZab({
