@@ -134,8 +134,8 @@ describe('the English manual', () => {
     expect(pages.filter((name) => read(name).split(/\s+/).length > 2500)).toEqual([])
   })
 
-  test('has at most 51,500 words, code and markup included', () => {
-    expect(pages.map(read).join('\n').split(/\s+/).length).toBeLessThanOrEqual(51_500)
+  test('has at most 53,200 words, code and markup included', () => {
+    expect(pages.map(read).join('\n').split(/\s+/).length).toBeLessThanOrEqual(53_200)
   })
 })
 

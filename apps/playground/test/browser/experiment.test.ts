@@ -83,7 +83,8 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
     await page.close()
   }
 
-  test('what does a write cost with two of five nodes 80 ms away, and when that site goes dark?', () => ask(async (user, page) => {
+  test('what does a write cost with two of five nodes 80 ms away, and when that site goes dark?', () =>
+    ask(async (user, page) => {
       await user.press('5', 'radio')
       await user.press('Add a site')
       await expect.poll(() => page.getByLabel('Nodes in west').inputValue(), patiently).toBe('2')
@@ -99,111 +100,118 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
       expect(await user.reasons.innerText()).toMatch(/Linearizable[^]*Progress was not judged/)
     }))
 
-  test('how do latency and messages change from three to seven nodes?', () => ask(async (user, page) => {
-    await user.press('Vary one setting')
-    await user.type('Seeds', '1')
-    const [three = 0, five = 0, seven = 0] = await user.varied('Messages per answer')
-    expect([three < five, five < seven]).toEqual([true, true])
-    const latencies = await user.varied('all operations: p50, ms')
-    expect(Math.max(...latencies) - Math.min(...latencies)).toBeLessThan(2)
+  test('how do latency and messages change from three to seven nodes?', () =>
+    ask(async (user, page) => {
+      await user.press('Vary one setting')
+      await user.type('Seeds', '1')
+      const [three = 0, five = 0, seven = 0] = await user.varied('Messages per answer')
+      expect([three < five, five < seven]).toEqual([true, true])
+      const latencies = await user.varied('all operations: p50, ms')
+      expect(Math.max(...latencies) - Math.min(...latencies)).toBeLessThan(2)
 
-    const download = page.waitForEvent('download')
-    await user.press('Save as CSV')
-    const lines = (await readFile(await (await download).path(), 'utf8')).trim().split('\r\n')
-    expect(lines.map((line) => line.split(',').slice(0, 4).join())).toEqual([
-      'run,nodes,seed,verdict',
-      ...[3, 5, 7].map((nodes) => `Raft,${nodes},1,holds`),
-    ])
+      const download = page.waitForEvent('download')
+      await user.press('Save as CSV')
+      const lines = (await readFile(await (await download).path(), 'utf8')).trim().split('\r\n')
+      expect(lines.map((line) => line.split(',').slice(0, 4).join())).toEqual([
+        'run,nodes,seed,verdict',
+        ...[3, 5, 7].map((nodes) => `Raft,${nodes},1,holds`),
+      ])
 
-    await user.press(/^Open the run with 7/)
-    await expect.poll(() => user.figure('messages'), patiently).toEqual([[seven]])
-  }))
+      await user.press(/^Open the run with 7/)
+      await expect.poll(() => user.figure('messages'), patiently).toEqual([[seven]])
+    }))
 
-  test('which is down longer after its leader crashes, Raft or ZAB?', () => ask(async (user, page) => {
-    await user.press('Add a fault')
-    await page.getByTestId('fault').getByText('still lasts').waitFor()
-    await user.press('The same with ZAB')
-    await expect.poll(() => user.figure('leaders'), patiently).toEqual([[1], [1]])
-    expect(await page.getByTestId('differences').innerText()).toBe('A → B: Raft → ZAB')
-    const outages = await user.figure('outage')
-    expect(outages.flat().every((ms) => ms > 300)).toBe(true)
-
-    // The link holds both runs.
-    await expect.poll(() => page.url(), patiently).toContain('versus=')
-    await page.reload()
-    await expect.poll(() => user.figure('outage'), patiently).toEqual(outages)
-  }))
-
-  test('does RedLock with five masters survive two restarts?', () => ask(async (user, page) => {
-    await user.press('Locks', 'link')
-    await page.getByRole('radiogroup', { name: /^Redis masters/ }).waitFor()
-    await user.press('5', 'radio')
-    await page.locator('[data-node=r5]').waitFor()
-    for (const count of [1, 2]) {
+  test('which is down longer after its leader crashes, Raft or ZAB?', () =>
+    ask(async (user, page) => {
       await user.press('Add a fault')
+      await page.getByTestId('fault').getByText('still lasts').waitFor()
+      await user.press('The same with ZAB')
+      await expect.poll(() => user.figure('leaders'), patiently).toEqual([[1], [1]])
+      expect(await page.getByTestId('differences').innerText()).toBe('A → B: Raft → ZAB')
+      const outages = await user.figure('outage')
+      expect(outages.flat().every((ms) => ms > 300)).toBe(true)
+
+      // The link holds both runs.
+      await expect.poll(() => page.url(), patiently).toContain('versus=')
+      await page.reload()
+      await expect.poll(() => user.figure('outage'), patiently).toEqual(outages)
+    }))
+
+  test('does RedLock with five masters survive two restarts?', () =>
+    ask(async (user, page) => {
+      await user.press('Locks', 'link')
+      await page.getByRole('radiogroup', { name: /^Redis masters/ }).waitFor()
+      await user.press('5', 'radio')
+      await page.locator('[data-node=r5]').waitFor()
+      for (const count of [1, 2]) {
+        await user.press('Add a fault')
+        await page
+          .getByTestId('fault')
+          .nth(count - 1)
+          .getByLabel('Lasts')
+          .waitFor()
+        await user.type('Lasts', '10')
+        await page
+          .getByTestId('fault')
+          .nth(count - 1)
+          .getByText('6 s – 6.01 s')
+          .waitFor()
+      }
+      expect(await page.getByTestId('fault').allInnerTexts()).toEqual([
+        expect.stringMatching(/1 crashes/),
+        expect.stringMatching(/2 crashes/),
+      ])
+      await page.locator('[data-testid=figures][aria-busy=false] [data-verdict=holds]').waitFor()
+      expect(await user.reasons.innerText()).not.toContain('not judged')
+    }))
+
+  test('from which election timeout is a cluster stable, with 5 % loss?', () =>
+    ask(async (user) => {
+      await user.type('Lost messages', '5')
+      await user.press('Vary one setting')
+      await user.choose('Setting', 'Election timeout')
+      await user.type('Values', '55, 300')
+      const [short = 0, long] = await user.varied('Changes of leader')
+      expect([short > 0, long]).toEqual([true, 0])
+    }))
+
+  test('how does TCC compare with XA on one hot row?', () =>
+    ask(async (user, page) => {
+      await user.press('Transactions', 'link')
+      await user.type('Accounts (1 is a hot row)', '1')
+      await user.press('Compare with a copy')
+      await user.choose('Mode', 'tcc')
+      await page.getByTestId('differences').getByText('A → B: Mode xa → tcc').waitFor()
+      await expect.poll(async () => (await user.figure('failed'))[1], patiently).toEqual([0, 0])
+      const [[rolledBack = 0] = []] = await user.figure('failed')
+      expect(rolledBack).toBeGreaterThan(100)
+      expect(await page.locator('[data-figure=transfer]').innerText()).toContain(
+        `without ${rolledBack} not answered`,
+      )
+    }))
+
+  test('a refused change keeps the form, and says why', () =>
+    ask(async (user, page) => {
+      await user.type('Nodes', '26')
+      expect(await page.getByRole('alert').innerText()).toBe(
+        'Nodes: give a whole number from 1 to 25.',
+      )
+      await user.press('Add a fault')
+      await user.choose('Target', 'n3')
+      await page.getByTestId('fault').getByText('n3 crashes').waitFor()
+      await user.type('Nodes', '2')
       await page
-        .getByTestId('fault')
-        .nth(count - 1)
-        .getByLabel('Lasts')
+        .getByRole('alert')
+        .getByText(/faults\[0\]: expected one of n1, n2.*found "n3"/)
         .waitFor()
-      await user.type('Lasts', '10')
-      await page
-        .getByTestId('fault')
-        .nth(count - 1)
-        .getByText('6 s – 6.01 s')
-        .waitFor()
-    }
-    expect(await page.getByTestId('fault').allInnerTexts()).toEqual([
-      expect.stringMatching(/1 crashes/),
-      expect.stringMatching(/2 crashes/),
-    ])
-    await page.locator('[data-testid=figures][aria-busy=false] [data-verdict=holds]').waitFor()
-    expect(await user.reasons.innerText()).not.toContain('not judged')
-  }))
+      expect(await page.getByRole('textbox', { name: 'Nodes' }).inputValue()).toBe('3')
+      await user.press('Remove: n3 crashes')
+      await user.press('Undo')
+      await page.getByTestId('fault').getByText('n3 crashes').waitFor()
+    }))
 
-  test('from which election timeout is a cluster stable, with 5 % loss?', () => ask(async (user) => {
-    await user.type('Lost messages', '5')
-    await user.press('Vary one setting')
-    await user.choose('Setting', 'Election timeout')
-    await user.type('Values', '55, 300')
-    const [short = 0, long] = await user.varied('Changes of leader')
-    expect([short > 0, long]).toEqual([true, 0])
-  }))
-
-  test('how does TCC compare with XA on one hot row?', () => ask(async (user, page) => {
-    await user.press('Transactions', 'link')
-    await user.type('Accounts (1 is a hot row)', '1')
-    await user.press('Compare with a copy')
-    await user.choose('Mode', 'tcc')
-    await page.getByTestId('differences').getByText('A → B: Mode xa → tcc').waitFor()
-    await expect.poll(async () => (await user.figure('failed'))[1], patiently).toEqual([0, 0])
-    const [[rolledBack = 0] = []] = await user.figure('failed')
-    expect(rolledBack).toBeGreaterThan(100)
-    expect(await page.locator('[data-figure=transfer]').innerText()).toContain(
-      `without ${rolledBack} not answered`,
-    )
-  }))
-
-  test('a refused change keeps the form, and says why', () => ask(async (user, page) => {
-    await user.type('Nodes', '26')
-    expect(await page.getByRole('alert').innerText()).toBe(
-      'Nodes: give a whole number from 1 to 25.',
-    )
-    await user.press('Add a fault')
-    await user.choose('Target', 'n3')
-    await page.getByTestId('fault').getByText('n3 crashes').waitFor()
-    await user.type('Nodes', '2')
-    await page
-      .getByRole('alert')
-      .getByText(/faults\[0\]: expected one of n1, n2.*found "n3"/)
-      .waitFor()
-    expect(await page.getByRole('textbox', { name: 'Nodes' }).inputValue()).toBe('3')
-    await user.press('Remove: n3 crashes')
-    await user.press('Undo')
-    await page.getByTestId('fault').getByText('n3 crashes').waitFor()
-  }))
-
-  test('a chart is read by keyboard, and a long variation can be cancelled', () => ask(async (user, page) => {
+  test('a chart is read by keyboard, and a long variation can be cancelled', () =>
+    ask(async (user, page) => {
       await page.getByRole('slider', { name: /^Over time/ }).press('ArrowRight')
       expect(await page.getByTestId('readout').innerText()).toMatch(
         /^2 s: \d+ answers per second, p50 /,

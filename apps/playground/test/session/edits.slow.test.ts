@@ -74,7 +74,10 @@ describe.each(labs.map((lab) => [lab.name, lab]))('the lab %s', (name, lab) => {
     expect((await run(lab, brief(lab))).verdicts.map(({ is }) => is)).not.toContain('violated')
     const unconditional = {
       ...lab,
-      form: { ...lab.form, settings: lab.form.settings.map((one) => ({ ...one, applies: undefined })) },
+      form: {
+        ...lab.form,
+        settings: lab.form.settings.map((one) => ({ ...one, applies: undefined })),
+      },
     }
     const offered = settingsOf(unconditional, blankScenario(lab)).map((one) => one.name)
     expect(offered).toEqual(expect.arrayContaining(lab.form.settings.map((one) => one.name)))

@@ -10,6 +10,8 @@ export interface LockLabConfig {
   readonly workMs: Milliseconds
   /** The number of Redis servers. A single one is durable; several are Redlock's in-memory masters. */
   readonly masters: number
+  /** How long a box office waits for each master of Redlock, 60 by default. */
+  readonly masterAnswerMs?: Milliseconds
   /** The lock store. ZooKeeper is an ensemble of `@lockstep/zab`, and Raft one of `@lockstep/raft`. */
   readonly store: 'redis' | 'zookeeper' | 'raft'
   /** The size of that ensemble, 3 by default. */
@@ -35,6 +37,7 @@ export const lockLabConfig: LockLabConfig = {
   waitMs: 1_500,
   workMs: 30,
   masters: 1,
+  masterAnswerMs: 60,
   store: 'redis',
   members: 3,
   hasReplica: false,

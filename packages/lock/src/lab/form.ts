@@ -33,6 +33,11 @@ export const form: Form<LockLabConfig, LockOp, LockValue> = {
       applies: ({ store, masters }) => store === 'redis' && masters === 1,
     },
     { name: 'ttlMs', label: 'TTL of a lock' },
+    {
+      name: 'masterAnswerMs',
+      label: 'Wait for each master',
+      applies: (config) => hasRedis(config) && config.masters > 1,
+    },
     { name: 'workMs', label: 'Work under the lock' },
     { name: 'waitMs', label: 'Longest wait for a lock' },
     { name: 'load.firstShare', label: 'Requests for one lock' },

@@ -12,6 +12,7 @@ export const configSchema: v.GenericSchema = v.partial(
     waitMs: duration(0),
     workMs: duration(0),
     masters: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(9)),
+    masterAnswerMs: v.pipe(v.number(), v.minValue(1), v.maxValue(250)),
     members: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(9)),
     store: v.picklist(['redis', 'zookeeper', 'raft']),
     hasReplica: v.boolean(),

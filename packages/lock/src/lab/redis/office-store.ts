@@ -7,16 +7,13 @@ import type { Published } from '../messages.ts'
 import { redisIds } from '../participants.ts'
 import { RemoteRedis } from './remote-redis.ts'
 
-/** How long a box office waits for each master of Redlock. */
-const masterAnswerMs = 60
-
 /** The connections of a box office to the Redis servers, and the store of its locks in them. */
 export class OfficeStore {
   readonly store: LockStore
   readonly #servers: ReadonlyMap<NodeId, RemoteRedis>
 
   constructor(port: ProcessPort, config: LockLabConfig) {
-    const { masters, ttlMs, waitsForReplica } = config
+    const { masters, ttlMs, waitsForReplica, masterAnswerMs = 60 } = config
     this.#servers = new Map(redisIds(masters).map((id) => [id, new RemoteRedis(port, id)] as const))
     const [redis, ...others] = [...this.#servers.values()] as [RemoteRedis, ...RemoteRedis[]]
     this.store =

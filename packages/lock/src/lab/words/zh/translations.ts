@@ -11,6 +11,7 @@ export const translations: Sentences = {
   'setting.masters': 'Redis 主节点（2 个起为 RedLock）',
   'setting.members': '集群的服务器数',
   'setting.hasReplica': 'Redis 从节点',
+  'setting.masterAnswerMs': '等待每个主节点',
   'setting.ttlMs': '锁的 TTL',
   'setting.workMs': '持锁期间的业务耗时',
   'setting.waitMs': '等锁的最长时间',
