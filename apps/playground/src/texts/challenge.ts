@@ -11,7 +11,6 @@ export const challenge = {
   rules: 'One rule of a real system',
   protocols: 'A whole protocol',
   progress: (done: number, all: number) => `${count.format(done)} of ${count.format(all)} passed`,
-  fromLesson: 'Write it yourself',
   unknown: (id: string) => `There is no challenge called “${id}”.`,
 
   task: 'Task',

@@ -151,6 +151,7 @@ export const experiment = {
     cancel: 'Cancel',
     progress: (done: number, all: number) => `${count.format(done)} of ${count.format(all)} runs`,
     cancelled: 'Cancelled, so some runs are missing.',
+    unknown: 'This experiment does not have the setting that was to be varied.',
     invite: 'Pick a setting, and run it over several values and seeds.',
     caption: 'Medians over the seeds, with their range. A point or a row opens its run.',
     outdated: 'These runs are of the experiment before your last change.',

@@ -80,6 +80,7 @@ export const reader = {
     crash: 'Crash a node, cut a link',
     crashHow: 'right-click it',
     ask: 'Be a client: write and read',
+    challenges: 'Write it yourself',
     breakRule: 'Break a rule',
     experiment: 'Continue as your own experiment',
   },

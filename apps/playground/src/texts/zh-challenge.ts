@@ -11,7 +11,6 @@ export const challengeZh: typeof challenge = {
   rules: '真实系统中的一条规则',
   protocols: '完整的协议',
   progress: (done, all) => `已通过 ${count.format(done)} / ${count.format(all)}`,
-  fromLesson: '自己动手写',
   unknown: (id) => `没有名为“${id}”的挑战。`,
 
   task: '题目',

@@ -151,6 +151,7 @@ export const experiment: ExperimentTexts = {
     cancel: '取消',
     progress: (done, all) => `已运行 ${count.format(done)} / ${count.format(all)} 次`,
     cancelled: '已取消，因此缺少部分运行。',
+    unknown: '这个实验没有要扫描的那个参数。',
     invite: '选择一个参数，用多个取值和多个种子运行。',
     caption: '图中是各个种子的中位数及其范围。点击一个点或一行，即可打开那次运行。',
     outdated: '这些结果属于你上次修改之前的实验。',

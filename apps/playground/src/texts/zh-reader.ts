@@ -78,6 +78,7 @@ export const readerZh: typeof reader = {
     crash: '让节点崩溃，断开链路',
     crashHow: '右键点击它',
     ask: '你来当客户端：写入和读取',
+    challenges: '自己动手写',
     breakRule: '破坏一条规则',
     experiment: '接着做你自己的实验',
   },

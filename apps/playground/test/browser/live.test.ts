@@ -50,7 +50,7 @@ describe.skipIf(!findChromium())("'Go live' in a lesson", () => {
         )
         .first()
     await victim('up').click({ button: 'right' })
-    await page.getByRole('menuitem', { name: en.do.crash(last) }).click()
+    await page.getByRole('menuitem', { name: en.do.crash('') }).click()
     await victim('down').waitFor()
 
     const [line = ''] = lab.views.console.examples

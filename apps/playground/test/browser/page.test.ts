@@ -11,12 +11,7 @@ const { experiments } = lab
 const experiment = experiments.find(({ id }) => id === 'raft-election')
 const leader = '[data-node][data-role="leader"][data-state="up"]'
 
-/** Opens an experiment and waits until its run is complete. Returns its trace hash. */
-async function opened(page: Page, id: string): Promise<string> {
-  await page.locator(`[data-experiment="${id}"]`).click()
-  return completed(page)
-}
-
+/** Waits until the run is complete, and returns its trace hash. */
 async function completed(page: Page, except = ''): Promise<string> {
   const hash = page.getByTestId('trace-hash')
   // A run that opens again has no hash for a moment, so the hash is read twice.
@@ -62,8 +57,8 @@ describe.skipIf(!findChromium())('the page', () => {
   afterAll(() => playground.end())
 
   test('shows an election, takes a crash by a click, shows the next leader, writes a key and judges', async () => {
-    const { page, errors } = await playground.open()
-    const before = await opened(page, 'raft-election')
+    const { page, errors } = await playground.open('?experiment=raft-election&view=workbench')
+    const before = await completed(page)
     await walkUntil(page, leader)
     const first = await crashLeader(page)
     await completed(page, before)
@@ -81,8 +76,8 @@ describe.skipIf(!findChromium())('the page', () => {
   })
 
   test('takes a change back and does it again by its buttons', async () => {
-    const { page, errors } = await playground.open()
-    const before = await opened(page, 'raft-election')
+    const { page, errors } = await playground.open('?experiment=raft-election&view=workbench')
+    const before = await completed(page)
     await walkUntil(page, leader)
     await crashLeader(page)
     const crashed = await completed(page, before)
@@ -99,8 +94,10 @@ describe.skipIf(!findChromium())('the page', () => {
     'goes live in $language: the same click crashes a process',
     async (speaker) => {
       const { language, texts } = speaker
-      const { page, errors } = await playground.open(`?lang=${language}&view=workbench`)
-      await opened(page, 'raft-leader-crash')
+      const { page, errors } = await playground.open(
+        `?lang=${language}&experiment=raft-leader-crash&view=workbench`,
+      )
+      await completed(page)
       await drawSeldom(page)
       await page.getByTestId('go-live').click()
       await page.locator(leader).waitFor()
@@ -118,9 +115,10 @@ describe.skipIf(!findChromium())('the page', () => {
 
   test('runs a scenario by itself, in a worker, to the very trace that Node has', async () => {
     if (experiment === undefined) throw new Error('there is no such experiment')
-    const { page, errors } = await playground.open('?session=worker&view=workbench')
+    const { page, errors } = await playground.open(
+      `?session=worker&experiment=${experiment.id}&view=workbench`,
+    )
     const { traceHash } = await run(lab, experiment.scenario)
-    await opened(page, experiment.id)
     await page.getByTestId('trace-hash').filter({ hasText: traceHash }).waitFor()
     expect(errors).toEqual([])
     await page.close()

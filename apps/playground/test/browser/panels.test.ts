@@ -4,7 +4,7 @@ import { findChromium, Playground } from './browser.ts'
 
 /** The panels of the page, by the names of their buttons, and something that each one contains. */
 const panels = [
-  { show: 'Show experiments', hide: 'Hide experiments', has: '[data-experiment="raft-election"]' },
+  { show: 'Show the setup', hide: 'Hide the setup', has: '[data-testid="form"]' },
   { show: 'Show the inspector', hide: 'Hide the inspector', has: '[data-testid="event-list"]' },
 ] as const
 

@@ -164,8 +164,10 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
   })
 
   test('goes on without its code, and loads the code again on demand', async () => {
-    const { page } = await playground.open('?session=worker&view=workbench')
-    await page.getByTestId('verdict-chip').waitFor()
+    const { page } = await playground.open(
+      '?session=worker&experiment=pattern-proxy&view=workbench',
+    )
+    await page.getByText('Principles').waitFor()
     await page.route('**/patterns/en/*.json', (route) => route.abort())
     await page.getByText('Principles').click()
     await page.locator('[data-experiment="pattern-law-of-demeter"]').click()
@@ -179,7 +181,7 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
     await page.close()
   })
 
-  test('stands in the list beside the simulations, and either takes the place of the other', async () => {
+  test('lists the other lessons, and a simulation takes its place', async () => {
     const { page, errors } = await playground.open('?experiment=pattern-proxy&view=workbench')
     await page.getByTestId('sequence').waitFor()
     await page.getByText('Raft: a replicated').click()
@@ -189,6 +191,7 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
       .filter({ hasText: /^[0-9a-f]{16}$/ })
       .waitFor()
     expect(await page.getByTestId('sequence').count()).toBe(0)
+    await page.goBack()
     await page.getByText('Principles').click()
     await page.locator('[data-experiment="pattern-law-of-demeter"]').click()
     await page.getByTestId('sequence').waitFor()
@@ -200,8 +203,10 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
   })
 
   test('makes the same calls in a worker of the page as in Node, every one of them', async () => {
-    const { page, errors } = await playground.open('?session=worker&view=workbench')
-    await page.getByTestId('verdict-chip').waitFor()
+    const { page, errors } = await playground.open(
+      '?session=worker&experiment=pattern-proxy&view=workbench',
+    )
+    await page.getByText('Principles').waitFor()
     for (const experiment of experiments) {
       await page
         .locator(`[data-experiment="${experiment.id}"]`)

@@ -62,6 +62,15 @@ export const views: readonly PageView[] = [
     steps: toFirstMark,
   },
   {
+    name: 'experiment',
+    query: 'view=experiment',
+    shows: '[data-testid="form"]',
+    steps: async (page) => {
+      await page.getByTestId('add-fault').click()
+      await page.locator('.fault-mark').waitFor({ state: 'attached' })
+    },
+  },
+  {
     name: 'space-time',
     query: 'experiment=raft-figure-8&view=workbench',
     shows: judged,

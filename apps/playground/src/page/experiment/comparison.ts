@@ -3,6 +3,7 @@ import { type Accessor, createEffect, createMemo, createSignal, on, onCleanup } 
 import type { Measurement } from '../../session/experiment-protocol.ts'
 import { canonical } from '../app/canonical.ts'
 import type { App } from '../app/context.ts'
+import type { Editor } from '../form/editor.ts'
 import { localizedError } from '../session/session.ts'
 import { texts } from '../texts.ts'
 import { labelOf, valueText, words } from '../form/words.ts'
@@ -18,7 +19,7 @@ export interface Comparison {
   end(): void
 }
 
-export function createComparison({ model, view }: App): Comparison {
+export function createComparison({ model, view }: App, editor: Editor): Comparison {
   const link = createMemo(() => view.study().versus)
   const [measured, setMeasured] = createSignal<Measurement>()
   const end = (): void => view.setStudy({ versus: undefined })
@@ -47,6 +48,7 @@ export function createComparison({ model, view }: App): Comparison {
   )
   /** Makes the current run A once another one has opened in its place. */
   const replace = async (open: (current: Scenario) => Promise<boolean>): Promise<void> => {
+    await editor.settled()
     const header = model.run()?.header
     if (header !== undefined && (await open(header.scenario)))
       view.setStudy({ versus: header.link })

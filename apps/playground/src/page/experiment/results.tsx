@@ -21,7 +21,7 @@ export function Results(props: { editor: Editor }): JSX.Element {
   const app = useApp()
   const { model, view } = app
   const { editor } = props
-  const comparison = createComparison(app)
+  const comparison = createComparison(app, editor)
   const variation = createVariation(model)
   const [tab, setTab] = createSignal<Tab>(view.study().vary === undefined ? 'time' : 'vary')
   const sides = createMemo(() => sidesOf(model, editor, comparison))

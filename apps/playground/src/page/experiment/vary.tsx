@@ -1,8 +1,7 @@
 import type { Scenario, Setting, SettingValue } from '@lockstep/sim'
 import { defaultValues, metricsOf, parseValues, variationLimits } from '@lockstep/sim/internal'
-import { createEffect, createMemo, createSignal, type JSX, on, Show, untrack } from 'solid-js'
+import { createEffect, createMemo, createSignal, type JSX, Show, untrack } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { texts } from '../texts.ts'
 import type { Editor } from '../form/editor.ts'
 import { ChoiceField } from '../form/fields.tsx'
 import { type Plan, readPlan, type Variation } from './variation.ts'
@@ -44,36 +43,33 @@ export function Vary(props: VaryProps): JSX.Element {
     return figures === undefined ? [] : Object.keys(metricsOf(figures))
   })
   const metric = (): string => metrics().find((one) => one === draft().metric) ?? 'total.p50Ms'
-  const start = (plan: Plan, varied: Setting): void => {
-    const sides = props.sides?.filter(({ settings }) =>
-      settings.some(({ name }) => name === varied.name),
-    )
-    view.setStudy({ vary: JSON.stringify(plan) })
-    void variation.run(plan, varied, sides ?? [])
-  }
+  /** A plan waits until its experiment is there: that of a link, or the one after the last edit. */
+  const [waiting, setWaiting] = createSignal(view.study().vary)
   const submit = (event: Event): void => {
     event.preventDefault()
     const varied = setting()
     const plan = varied && planOf(varied, draft(), editor.scenario()?.seed ?? 1, metric())
     setProblem(typeof plan === 'string' ? plan : undefined)
-    if (varied !== undefined && typeof plan === 'object') start(plan, varied)
+    if (typeof plan === 'object') setWaiting(JSON.stringify(plan))
   }
-  // The plan of a link runs as soon as its experiment is there.
-  const isReady = (): boolean =>
-    props.sides !== undefined && editor.isCurrent() && !model.isSwitching()
-  createEffect(
-    on([() => view.study().vary, isReady], ([text, ready]) => {
-      if (text === undefined || !ready || untrack(variation.study) !== undefined) return
-      const plan = readPlan(text)
-      const varied = plan && editor.setting(plan.setting)
-      if (plan === undefined || varied === undefined) {
-        setProblem(texts.share.badLink)
-        return
-      }
-      setDraft({ ...plan, values: valuesText(varied, plan.values), seeds: String(plan.seeds) })
-      start(plan, varied)
-    }),
-  )
+  const start = (text: string): void => {
+    const plan = readPlan(text)
+    const varied = plan && editor.setting(plan.setting)
+    setWaiting(undefined)
+    view.setStudy({ vary: varied && text })
+    setProblem(varied ? undefined : words.vary.unknown)
+    if (plan === undefined || varied === undefined) return
+    setDraft({ ...plan, values: valuesText(varied, plan.values), seeds: String(plan.seeds) })
+    const sides = props.sides?.filter(({ settings }) =>
+      settings.some(({ name }) => name === varied.name),
+    )
+    void variation.run(plan, varied, sides ?? [])
+  }
+  createEffect(() => {
+    const text = waiting()
+    const isReady = props.sides !== undefined && editor.isCurrent() && !model.isSwitching()
+    if (text !== undefined && isReady) untrack(() => start(text))
+  })
   const chooseMetric = (path: string): void => {
     const plan = variation.study()?.plan
     change({ metric: path })
@@ -89,7 +85,7 @@ export function Vary(props: VaryProps): JSX.Element {
           choices={metrics().map((path) => [path, metricLabel(path)])}
           commit={async (path) => (chooseMetric(path), true)}
         />
-        <RunButton variation={variation} isReady={props.sides !== undefined} />
+        <RunButton variation={variation} />
       </form>
       <Show when={problem()}>{(text) => <p role="alert">{text()}</p>}</Show>
       <Show when={variation.study()} fallback={<p class="empty">{words.vary.invite}</p>}>
@@ -126,6 +122,7 @@ function PlanFields(props: {
         <span>{words.vary.values}</span>
         <input
           class="values"
+          aria-label={words.vary.values}
           title={words.vary.valuesHint}
           autocomplete="off"
           value={
@@ -153,14 +150,14 @@ function PlanFields(props: {
   )
 }
 
-function RunButton(props: { variation: Variation; isReady: boolean }): JSX.Element {
+function RunButton(props: { variation: Variation }): JSX.Element {
   const running = () => {
     const study = props.variation.study()
     return study?.state === 'running' ? study : undefined
   }
   return (
     <div class="row">
-      <button type="submit" class="button primary" disabled={!props.isReady}>
+      <button type="submit" class="button primary">
         {words.vary.run}
       </button>
       <Show when={running()}>

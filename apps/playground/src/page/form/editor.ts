@@ -20,6 +20,11 @@ export interface Editor {
   readonly setProblem: (problem: LocalizedMessage | undefined) => void
   /** Resolves with whether the edit was made. The cursor goes to `at`, or else stays. */
   edit(edit: Edit, at?: number): Promise<boolean>
+  /**
+   * Resolves once `scenario` has every edit so far. A field commits when it loses the focus, so a click elsewhere comes
+   * right after an edit.
+   */
+  settled(): Promise<unknown>
   setting(name: string): Setting | undefined
 }
 
@@ -32,6 +37,12 @@ export function createEditor(model: Model): Editor {
   const [form, setForm] = createSignal<FormCard>()
   const [figures, setFigures] = createSignal<FiguresCard & { readonly of: Scenario }>()
   const [problem, setProblem] = createSignal<LocalizedMessage>()
+  const [pending, setPending] = createSignal(0)
+  let last = Promise.resolve(true)
+  const refuse = (error: unknown): boolean => {
+    setProblem(localizedError(error))
+    return false
+  }
   const load = (type: 'form' | 'figures', of: Scenario): void => {
     let isWanted = true
     onCleanup(() => {
@@ -48,7 +59,7 @@ export function createEditor(model: Model): Editor {
   /** A request that a newer one or a lost connection has ended is made again by itself. */
   const report = (error: unknown): void => {
     const code = error instanceof RefusedError ? error.code : ''
-    if (code !== 'overtaken' && code !== 'not-connected') setProblem(localizedError(error))
+    if (code !== 'overtaken' && code !== 'not-connected') refuse(error)
   }
   createEffect(
     on(scenario, (current) => {
@@ -66,17 +77,18 @@ export function createEditor(model: Model): Editor {
     scenario,
     form,
     figures,
-    isCurrent: () => figures()?.of === scenario(),
+    isCurrent: () => pending() === 0 && figures()?.of === scenario(),
     problem,
     setProblem,
     setting: (name) => form()?.settings.find((one) => one.name === name),
-    edit: (edit, at = model.player.moment.at) =>
-      model.edit(edit, at).then(
-        () => true,
-        (error: unknown) => {
-          setProblem(localizedError(error))
-          return false
-        },
-      ),
+    settled: () => last,
+    edit: (edit, at = model.player.moment.at) => {
+      setPending((count) => count + 1)
+      last = model
+        .edit(edit, at)
+        .then(() => true, refuse)
+        .finally(() => setPending((count) => count - 1))
+      return last
+    },
   }
 }

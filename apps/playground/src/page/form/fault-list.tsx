@@ -1,5 +1,5 @@
 import type { TimedFault } from '@lockstep/process'
-import type { Label } from '@lockstep/sim'
+import { isProfile, type Label } from '@lockstep/sim'
 import { siteTarget, targetLabel } from '@lockstep/sim/internal'
 import X from 'lucide-solid/icons/x'
 import { createMemo, createSignal, Index, type JSX, Show } from 'solid-js'
@@ -26,6 +26,7 @@ export function FaultList(props: { editor: Editor }): JSX.Element {
   const faults = (): FormCard['faults'] => editor.form()?.faults ?? []
   const candidates = createMemo(() => candidatesOf(model, editor))
   const add = async (): Promise<void> => {
+    await editor.settled()
     const listed = faults().map(({ fault }) => fault)
     const fault = newFault(listed, candidates(), timeForFault(model, editor))
     const index = listed.findLastIndex(({ at }) => at <= fault.at) + 1
@@ -67,7 +68,7 @@ export function FaultList(props: { editor: Editor }): JSX.Element {
             {words.faults.more(Math.min(pageSize, faults().length - limit()))}
           </button>
         </Show>
-        <button type="button" class="button" onClick={() => void add()}>
+        <button type="button" class="button" data-testid="add-fault" onClick={() => void add()}>
           {words.faults.add}
         </button>
         <EndFaults editor={editor} />
@@ -153,12 +154,19 @@ interface FieldsProps {
 
 function FaultFields(props: FieldsProps): JSX.Element {
   const { model } = useApp()
-  const replace = (fault: TimedFault): Promise<boolean> =>
-    props.editor.edit({ do: 'fault', index: props.index, fault }, fault.at * 1000)
-  const change = (key: string, value: unknown): Promise<boolean> => {
-    const fields = Object.entries({ ...props.fault, [key]: value })
-    return replace(Object.fromEntries(fields.filter(([, one]) => one !== undefined)) as TimedFault)
+  const replace = async (by: (old: TimedFault) => TimedFault): Promise<boolean> => {
+    await props.editor.settled()
+    const listed = props.editor.scenario()?.faults
+    const fault = by(
+      (listed && !isProfile(listed) ? listed[props.index] : undefined) ?? props.fault,
+    )
+    return props.editor.edit({ do: 'fault', index: props.index, fault }, fault.at * 1000)
   }
+  const change = (key: string, value: unknown): Promise<boolean> =>
+    replace((old) => {
+      const fields = Object.entries({ ...old, [key]: value })
+      return Object.fromEntries(fields.filter(([, one]) => one !== undefined)) as TimedFault
+    })
   const has = (key: string): boolean => key in props.fault
   const field = (key: string): unknown => Reflect.get(props.fault, key)
   const kinds = (): [string, string][] =>
@@ -182,7 +190,7 @@ function FaultFields(props: FieldsProps): JSX.Element {
           label={words.faults.kind}
           value={props.fault.do}
           choices={kinds()}
-          commit={(kind) => replace(ofKind(props.fault, kind as FaultKind, props.candidates))}
+          commit={(kind) => replace((old) => ofKind(old, kind as FaultKind, props.candidates))}
         />
       </Show>
       <Target key="node" />

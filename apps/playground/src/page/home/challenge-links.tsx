@@ -2,14 +2,11 @@
 import { type Accessor, createSignal, For, type JSX, Show } from 'solid-js'
 import type { ChallengeCard } from '../../challenges/card.ts'
 import { useApp } from '../app/context.ts'
-import { Sketch } from './sketch.tsx'
 import { Link } from '../parts/link.tsx'
-import { challengeTexts } from '../app/challenge-texts.ts'
-import { passKey, wordsOf } from '../app/challenge-words.ts'
+import { wordsOf } from '../app/challenge-words.ts'
+import { texts } from '../texts.ts'
 
-const onMap = ['lock-fence', 'raft-commit', 'at-most-once', 'abd-register', 'paxos', 'blank']
-
-function createCards(): Accessor<readonly ChallengeCard[]> {
+export function createCards(): Accessor<readonly ChallengeCard[]> {
   const [all, setAll] = createSignal<readonly ChallengeCard[]>([])
   // Without the download there are no links. The page of the challenges says why.
   import('../../challenges/cards.ts').then(
@@ -17,26 +14,6 @@ function createCards(): Accessor<readonly ChallengeCard[]> {
     () => {},
   )
   return all
-}
-
-/** The challenges as a tile of the map. */
-export function ChallengeTile(): JSX.Element {
-  const { finished } = useApp()
-  const cards = createCards()
-  const graded = (): readonly ChallengeCard[] => cards().filter(({ id }) => id !== 'blank')
-  const passed = (): number => graded().filter((card) => finished.ids().has(passKey(card))).length
-  return (
-    <section>
-      <Link to={{ screen: 'challenge' }} data-testid="challenges">
-        <Sketch kind="code" />
-        <h2>{challengeTexts.onMap}</h2>
-        <span class="meta">
-          {cards().length > 0 && challengeTexts.progress(passed(), graded().length)}
-        </span>
-      </Link>
-      <Titles cards={cards().filter(({ id }) => onMap.includes(id))} />
-    </section>
-  )
 }
 
 /** The challenges that follow the lesson. */
@@ -48,14 +25,14 @@ export function LessonChallenges(): JSX.Element {
   return (
     <Show when={own().length > 0}>
       <div class="takeaways to-challenges">
-        <h2>{challengeTexts.fromLesson}</h2>
+        <h2>{texts.lesson.challenges}</h2>
         <Titles cards={own()} />
       </div>
     </Show>
   )
 }
 
-function Titles(props: { cards: readonly ChallengeCard[] }): JSX.Element {
+export function Titles(props: { cards: readonly ChallengeCard[] }): JSX.Element {
   return (
     <ul>
       <For each={props.cards}>
