@@ -35,6 +35,9 @@ export function figureLines(figures: Figures): string[] {
   return [
     `${figureText(answersPerSecond)} answers per second, from ${figureText(fromMs)} to ${figureText(toMs)} ms`,
     ...(operations.length === 0 ? [] : table([head, ...operations])),
+    ...(figures.lateAnswers === 0
+      ? []
+      : [`answers after the load, which are in no rate: ${figures.lateAnswers}`]),
     ...(longestOutage === null ? [] : [`longest outage: ${outageText(longestOutage)}`]),
     ...(leaderChanges === null ? [] : [`leader changes: ${leaderChanges}`]),
     `disk syncs ${unit}: ${costText(syncs)}`,

@@ -92,7 +92,10 @@ function operationsOf<Config, Op, Value>(
   const mix = { ...mixOf(lab), ...load.mix }
   const own = lab.form?.load
   if (own !== undefined) {
-    return Array.from({ length: count }, (_, index) => own.operation({ index, nodes, mix, draw }))
+    return Array.from({ length: count }, (_, index) => {
+      const node = nodes[(index % load.clients) % nodes.length] ?? ''
+      return own.operation({ index, node, mix, draw })
+    })
   }
   const { clients } = load
   const size = { clients, operations: count, thinkMs: 0, timeoutMs: work.timeoutMs }

@@ -5,6 +5,7 @@ import type { Lab } from './lab/lab.ts'
 import { mixOf, operationsMax } from './load.ts'
 import { faultKinds, type Scenario } from './scenario.ts'
 import { atLeast, atMost, ScenarioError } from './scenario-error.ts'
+import { isSiteName } from './sites.ts'
 import { isProfile } from './write-out.ts'
 
 /** A run lasts an hour at most. */
@@ -139,11 +140,8 @@ const generated = {
 const siteName = v.pipe(v.string(), v.minLength(1), v.maxLength(32))
 const sites = v.pipe(
   v.custom<object>(
-    // A record would drop these keys without a word.
-    (input) =>
-      isObject(input) &&
-      Object.keys(input).every((name) => !(name in Object.prototype) && name !== 'prototype'),
-    'an object with a list of participants for each site',
+    (input) => isObject(input) && Object.keys(input).every(isSiteName),
+    "an object whose keys are names of sites, and no numbers or words of JavaScript such as 'constructor'",
   ),
   v.record(siteName, v.pipe(v.array(id), v.maxLength(scriptClientsMax))),
   v.maxEntries(sitesMax),

@@ -16,6 +16,11 @@ export function siteNamedBy(target: string): string | undefined {
   return target.startsWith(sitePrefix) ? target.slice(sitePrefix.length) : undefined
 }
 
+/** An object moves a key that is a number to its front, which would make it the first site, and a schema drops the others. */
+export function isSiteName(name: string): boolean {
+  return /^.{1,32}$/.test(name) && !/^(\d+|prototype)$/.test(name) && !(name in Object.prototype)
+}
+
 /** Where the participants of a scenario are. */
 export class Sites {
   readonly #first: string | undefined

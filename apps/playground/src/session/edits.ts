@@ -1,21 +1,46 @@
 import { unreachable } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
-import { isProfile, type Lab, type Scenario, withSettings, writeOut } from '@lockstep/sim'
+import {
+  isProfile,
+  type Lab,
+  type Scenario,
+  ScenarioError,
+  withSettings,
+  writeOut,
+} from '@lockstep/sim'
 import {
   loadFor,
-  Sites,
+  isSiteName,
   siteTarget,
   withFault,
   withNames,
+  withNewSite,
   withPlaced,
 } from '@lockstep/sim/internal'
 import type { Edit } from './experiment-protocol.ts'
 
 const siteNames = ['east', 'west', 'north', 'south']
-/** About the one-way delay between two continents. */
-const siteDelayMs = 80
 /** An open loop needs spare clients, or a slow answer holds up the arrivals behind it. */
 const openLoop = { clients: 16, perSecond: 100 }
+
+/** Throws the error of a refused edit, in the form's words where a path of the scenario would say little. */
+export function refuseEdit(error: unknown, isOfFault: boolean): never {
+  const path = error instanceof ScenarioError ? error.path : ''
+  const [, index] = /^faults\[(\d+)\]$/.exec(path) ?? []
+  if (index !== undefined && !isOfFault) {
+    throw refusal(
+      'fault-needs',
+      'This change takes away the target of fault {n}. Remove that fault, or give it another target first.',
+      { n: Number(index) + 1 },
+    )
+  }
+  if (path.startsWith('finalReadsMs'))
+    throw refusal(
+      'too-late',
+      'A run lasts an hour at most, with a few seconds after its last fault.',
+    )
+  throw error
+}
 
 /** The scenario after an edit. The caller validates it. Throws a `Refusal` or a `ScenarioError`. */
 export function edited(lab: Lab, scenario: Scenario, edit: Edit): Scenario {
@@ -34,7 +59,7 @@ export function edited(lab: Lab, scenario: Scenario, edit: Edit): Scenario {
     case 'load':
       return withLoad(lab, scenario, edit.loop)
     case 'add-site':
-      return withNewSite(lab, scenario)
+      return withNewSite(lab, scenario, nextSiteName(scenario))
     case 'remove-site':
       return withoutSite(scenario, known(scenario, edit.site))
     case 'rename-site':
@@ -59,25 +84,10 @@ function withLoad(lab: Lab, scenario: Scenario, loop: 'closed' | 'open' | 'none'
   }
 }
 
-/** The first split leaves a majority of the nodes where they are. Every later site takes one node. */
-function withNewSite(lab: Lab, scenario: Scenario): Scenario {
-  const given = Object.keys(scenario.sites ?? {})
-  const [first = 'east', ...others] = given
-  const names = [first, ...others]
+function nextSiteName({ sites = { east: [] } }: Scenario): string {
+  const names = Object.keys(sites)
   const numbered = names.map((_, index) => `site${names.length + index + 1}`)
-  const name = [...siteNames, ...numbered].find((one) => !names.includes(one)) ?? ''
-  const placed = new Sites(scenario)
-  const movable = lab
-    .processes(writeOut(lab, scenario))
-    .flatMap(({ is, id }) => (is === 'node' && (placed.of(id) ?? first) === first ? [id] : []))
-  const moved = names.length === 1 ? Math.max(1, Math.floor((movable.length - 1) / 2)) : 1
-  const links = names.map((site) => ({ between: [site, name] as const, delayMs: siteDelayMs }))
-  const grown = {
-    ...scenario,
-    sites: { [first]: [], ...scenario.sites, [name]: [] },
-    links: [...(scenario.links ?? []), ...links],
-  }
-  return withPlaced(grown, movable.slice(Math.max(1, movable.length - moved)), name)
+  return [...siteNames, ...numbered].find((one) => !names.includes(one)) ?? ''
 }
 
 /** Its participants go to the first site. A single site is as good as none. */
@@ -92,6 +102,13 @@ function withSiteRenamed(scenario: Scenario, site: string, name: string): Scenar
   const { sites = {}, links = [], faults } = scenario
   if (name !== site && Object.hasOwn(sites, name))
     throw refusal('site-exists', 'There is a site {site} already.', { site: name })
+  if (!isSiteName(name)) {
+    throw refusal(
+      'site-name',
+      'A site cannot be called “{site}”. Give it a name of up to 32 characters that is not just a number.',
+      { site: name },
+    )
+  }
   const renamed = (one: string): string => (one === site ? name : one)
   const retargeted = (one: string): string => (one === siteTarget(site) ? siteTarget(name) : one)
   return {

@@ -46,6 +46,13 @@ export type ExperimentResponse =
   | ({ readonly type: 'figures'; readonly request: number } & FiguresCard)
   | ({ readonly type: 'measured'; readonly request: number } & Measurement)
 
+/** Comes with the run of a new experiment or of an edit, so that the form does not lag behind the picture. */
+export interface Editing {
+  readonly form: FormCard
+  readonly canUndo: boolean
+  readonly canRedo: boolean
+}
+
 /** All that the user can change in a scenario. */
 export interface FormCard {
   readonly settings: readonly Setting[]
@@ -82,6 +89,8 @@ export interface FaultOutcome {
 
 /** The result of a run beside the current one. */
 export interface Measurement {
+  /** The scenario that ran, as a link's fragment. */
+  readonly link: string
   readonly verdict: Verdict
   readonly figures: Figures
   readonly settings: readonly Setting[]

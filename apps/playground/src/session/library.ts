@@ -57,7 +57,7 @@ export async function wordsOf(
   const isInBook = (name: string): boolean =>
     (book.translate(name) ?? book.translate(`${name} 1`)) !== undefined
   const translations = Object.entries({ ...overview.translations, ...own.translations }).filter(
-    ([id]) => /^(lab|system|setting)\./.test(id) || !isInBook(nameIn(id)),
+    ([id]) => /^(lab|system|note|setting|choice)\./.test(id) || !isInBook(nameIn(id)),
   )
   return {
     ...overview,
@@ -74,6 +74,7 @@ function cardOf({ name, title, flaws, roles, views, live, form }: Lab): LabCard 
     name,
     title,
     system: form?.name ?? title,
+    ...(form?.note !== undefined && { note: form.note }),
     flaws,
     roles,
     legend,
@@ -99,7 +100,7 @@ function overviewOf({
   })
   // The home page, comparisons and challenges show these names for any lab.
   const shared = Object.entries(translations).filter(([id]) =>
-    /^(lab|system|mark|checker|role|epoch|timer)\./.test(id),
+    /^(lab|system|note|setting|choice|mark|checker|role|epoch|timer)\./.test(id),
   )
   return {
     experiments: Object.fromEntries(brief),

@@ -25,7 +25,7 @@ import type {
   Summary,
 } from '@lockstep/sim'
 import type { Hit } from '../search/lesson-search.ts'
-import type { ExperimentRequest, ExperimentResponse } from './experiment-protocol.ts'
+import type { Editing, ExperimentRequest, ExperimentResponse } from './experiment-protocol.ts'
 
 /**
  * The messages between the page and its session.
@@ -137,6 +137,7 @@ export type FromSession =
       readonly speech: RunVocabulary
       /** What the scenario names and does not have. The faults of those names are skipped. */
       readonly warning?: LocalizedMessage
+      readonly editing?: Editing
       /** Why this scenario cannot run live, although its lab can. */
       readonly notLive?: string
       readonly fromRow: number
@@ -315,6 +316,8 @@ export interface LabCard {
   readonly title: string
   /** The short name of its system. */
   readonly system: string
+  /** What a reader of its figures must know. */
+  readonly note?: string
   readonly flaws: readonly Flaw[]
   /** Roles that faults can target, as in `@leader`. */
   readonly roles: readonly string[]

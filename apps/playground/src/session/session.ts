@@ -210,7 +210,14 @@ export class Session {
   async #open(opening: ToSession, { lab, scenario }: LabScenario): Promise<void> {
     const { send } = this.#options
     const { request } = opening
-    const run = new SimulatedRun({ lab, scenario, request, send, turn: this.#turn })
+    const run = new SimulatedRun({
+      lab,
+      scenario,
+      request,
+      send,
+      turn: this.#turn,
+      isNew: opening.type === 'new',
+    })
     await this.#endRun()
     this.#lab = lab
     this.#run = run

@@ -3,7 +3,8 @@ import { type Milliseconds, unreachable } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
 import { type Lab, type Participant, type Scenario, type Turn, writeOut } from '@lockstep/sim'
 import { checkEdit, withOperation } from '@lockstep/sim/internal'
-import { edited } from './edits.ts'
+import { edited, refuseEdit } from './edits.ts'
+import type { Edit, Editing } from './experiment-protocol.ts'
 import { figuresCard, formCard } from './experiment-cards.ts'
 import { Inspector } from './inspector.ts'
 import { parseLine, type Run, type RunRequest, type Send } from './run.ts'
@@ -15,6 +16,8 @@ export interface SimulatedRunOptions {
   readonly request: number
   readonly send: Send
   readonly turn: Turn
+  /** Whether it is a new experiment, whose form the page needs at once. */
+  readonly isNew?: boolean
 }
 
 /** An editable simulation. The user's changes are made to the scenario, which is then rerun. */
@@ -28,11 +31,20 @@ export class SimulatedRun implements Run {
   #inspector: Inspector
 
   /** Throws a `ScenarioError` for a scenario that cannot run. */
-  constructor({ lab, scenario, request, send, turn }: SimulatedRunOptions) {
+  constructor({ lab, scenario, request, send, turn, isNew }: SimulatedRunOptions) {
     this.#lab = lab
     this.#send = send
     this.#turn = turn
-    this.#simulation = new Simulation({ lab, scenario, request, send, turn, before: undefined })
+    const editing = isNew === true ? () => this.#editing(scenario) : undefined
+    this.#simulation = new Simulation({
+      lab,
+      scenario,
+      request,
+      send,
+      turn,
+      before: undefined,
+      editing,
+    })
     this.#edits = new CommandHistory(this.#simulation.scenario, replacing)
     this.#inspector = new Inspector(lab, this.#simulation.scenario, turn)
   }
@@ -45,10 +57,10 @@ export class SimulatedRun implements Run {
   async handle(request: RunRequest): Promise<void> {
     switch (request.type) {
       case 'edit':
-        return this.#edit(request, edited(this.#lab, this.#scenario, request.edit))
+        return this.#edit(request, this.#checked(request.edit))
       case 'fault': {
         const fault = { ...request.fault, at: justAfter(request.at), lasts: true }
-        return this.#edit(request, edited(this.#lab, this.#scenario, { do: 'fault', fault }))
+        return this.#edit(request, this.#checked({ do: 'fault', fault }))
       }
       case 'form':
         return this.#send({
@@ -61,7 +73,8 @@ export class SimulatedRun implements Run {
       case 'operate': {
         const nodes = this.#participants.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
         const op = parseLine(this.#lab, request.line, nodes)
-        return this.#edit(request, withOperation(this.#scenario, justAfter(request.at), op))
+        const withOp = withOperation(this.#scenario, justAfter(request.at), op)
+        return this.#edit(request, checkEdit(this.#lab, this.#scenario, withOp))
       }
       case 'undo':
       case 'redo':
@@ -90,8 +103,16 @@ export class SimulatedRun implements Run {
     return this.#simulation.scenario
   }
 
+  #checked(edit: Edit): Scenario {
+    try {
+      return checkEdit(this.#lab, this.#scenario, edited(this.#lab, this.#scenario, edit))
+    } catch (error) {
+      return refuseEdit(error, edit.do === 'fault')
+    }
+  }
+
   #edit({ request }: RunRequest, scenario: Scenario): Promise<void> {
-    const next = this.#simulate(checkEdit(this.#lab, this.#scenario, scenario), request)
+    const next = this.#simulate(scenario, request)
     this.#edits.execute(next.scenario)
     return this.#replaceBy(next)
   }
@@ -107,7 +128,13 @@ export class SimulatedRun implements Run {
 
   #simulate(scenario: Scenario, request: number): Simulation {
     const [lab, send, turn, before] = [this.#lab, this.#send, this.#turn, this.#simulation.sentRows]
-    return new Simulation({ lab, scenario, request, send, turn, before })
+    const editing = (): Editing => this.#editing(scenario)
+    return new Simulation({ lab, scenario, request, send, turn, before, editing })
+  }
+
+  #editing(scenario: Scenario): Editing {
+    const { canUndo, canRedo } = this.#edits
+    return { form: formCard(this.#lab, scenario), canUndo, canRedo }
   }
 
   #replaceBy(next: Simulation): Promise<void> {

@@ -13,6 +13,7 @@ import {
   type Turn,
 } from '@lockstep/sim'
 import { membershipOf } from '@lockstep/sim/internal'
+import type { Editing } from './experiment-protocol.ts'
 import { FaultEvents } from './fault-events.ts'
 import { historyCards } from './history-cards.ts'
 import type { FromSession, LocalizedMessage } from './protocol.ts'
@@ -43,6 +44,7 @@ export interface SimulationOptions {
   readonly turn: Turn
   /** The previous run's rows that the page holds. */
   readonly before: SentRows | undefined
+  readonly editing?: (() => Editing) | undefined
 }
 
 /**
@@ -182,7 +184,7 @@ export class Simulation {
   }
 
   #open(fromRow: number): void {
-    const { lab, request, scenario, send } = this.#options
+    const { lab, request, scenario, send, editing } = this.#options
     this.#fromRow = fromRow
     this.#rows = new RowsBuilder(lab.views, fromRow)
     const clients = [
@@ -204,6 +206,7 @@ export class Simulation {
       epoch: lab.views.legend.epoch,
       speech: vocabularyOf(lab, resolved),
       ...(next !== undefined && { next }),
+      ...(editing && { editing: editing() }),
       ...(this.#warning && { warning: this.#warning }),
       ...(notLive !== undefined && { notLive }),
       fromRow,
@@ -242,7 +245,7 @@ export class Simulation {
 export function tooLong(): Error {
   return refusal(
     'too-long',
-    'The run passed {n} events and was stopped. Make it shorter: fewer operations or an earlier healMs.',
+    'The run passed {n} events and was stopped. Make it shorter: fewer operations, or a shorter duration (healMs).',
     { n: rowsMax },
   )
 }

@@ -1,6 +1,7 @@
 import type { Verdict } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
 import {
+  encodeLink,
   execute,
   type ExecutionOptions,
   figuresOf,
@@ -42,6 +43,7 @@ export class Sweep {
     const run = await this.#run(lab, scenario, { keeping: { hash: 'none' }, rowsMax })
     if (run.trace.length >= rowsMax) throw tooLong()
     return {
+      link: encodeLink(scenario),
       verdict: run.verdict,
       figures: figuresOf(lab, run),
       settings: settingsOf(lab, scenario),

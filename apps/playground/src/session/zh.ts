@@ -62,13 +62,17 @@ export const sessionZh: Sentences = {
   'not-live.members': '在模拟中，成员变更是一种故障：请使用 add 或 remove。',
   'not-live.edit': '真实集群没有可以编辑的场景。请先回到模拟。',
   'no-fault': '场景中没有第 {n} 个故障。',
+  'site-name': '机房不能叫“{site}”。名字最多 32 个字符，而且不能只是一个数字。',
+  'fault-needs': '这个修改会去掉故障 {n} 的目标。请先移除该故障，或者更换它的目标。',
+  'too-late': '一次运行最长一小时，其中包括最后一个故障之后的几秒钟。',
   'no-site': '没有名为 {site} 的机房。',
   'site-exists': '已经有名为 {site} 的机房。',
   'absent-name': '这个场景用到了不存在的参与者，相关的故障会被跳过。{problem}',
   overtaken: '这个请求已被更新的请求取代。',
   'no-step': '这次运行没有第 {row} 行。',
   'no-message': '第 {row} 行没有消息。',
-  'too-long': '这次运行超过了 {n} 个事件，已被停止。请把它缩短：减少操作，或者把 healMs 提前。',
+  'too-long':
+    '这次运行超过了 {n} 个事件，已被停止。请把它缩短：减少操作，或者缩短持续时间（healMs）。',
   'nothing-open.traced': '调用实验不能修改。请先打开一个模拟实验。',
   'not-downloaded': '页面的部分内容下载失败，请检查网络后刷新页面。',
 }

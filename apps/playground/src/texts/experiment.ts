@@ -79,6 +79,7 @@ export const experiment = {
     open: 'until ended',
     toHeal: 'until the heal',
     remove: (fault: string) => `Remove: ${fault}`,
+    afterLoad: 'after the load, so in no figure: raise the duration',
     stillLasts: 'still lasts',
     skipped: 'skipped: it changes nothing, or its target does not exist',
     more: (n: number) => `Show ${count.format(n)} more`,
@@ -89,6 +90,10 @@ export const experiment = {
     title: 'This run',
     running: 'Running…',
     answered: 'Answered',
+    stopped: 'The run was too long, so it has no figures. Undo the change, or shorten the run.',
+    late: 'Answered after the load',
+    timeouts:
+      'Many operations fail without a fault. Are the timeouts under Settings long enough for these delays?',
     outOf: (n: number, all: number) => `${count.format(n)} of ${count.format(all)}`,
     failed: 'Failed',
     unanswered: 'Unanswered',
@@ -131,6 +136,8 @@ export const experiment = {
     swap: 'Swap A and B',
     end: 'End comparison',
     same: 'A and B are the same so far. Change anything in the form: it changes B.',
+    only: (system: string, settings: readonly string[]) =>
+      `Only in ${system}: ${settings.join(', ')}.`,
     differences: 'A → B:',
     parts: {
       faults: 'other faults',
@@ -152,6 +159,8 @@ export const experiment = {
     progress: (done: number, all: number) => `${count.format(done)} of ${count.format(all)} runs`,
     cancelled: 'Cancelled, so some runs are missing.',
     unknown: 'This experiment does not have the setting that was to be varied.',
+    only: (side: string) =>
+      `Only ${side} was varied, because the other run lacks this setting or differs in nothing else.`,
     invite: 'Pick a setting, and run it over several values and seeds.',
     caption: 'Medians over the seeds, with their range. A point or a row opens its run.',
     outdated: 'These runs are of the experiment before your last change.',

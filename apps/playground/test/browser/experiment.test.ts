@@ -127,7 +127,13 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
       await page.getByTestId('fault').getByText('still lasts').waitFor()
       await user.press('The same with ZAB')
       await expect.poll(() => user.figure('leaders'), patiently).toEqual([[1], [1]])
-      expect(await page.getByTestId('differences').innerText()).toBe('A → B: Raft → ZAB')
+      expect(await page.getByTestId('differences').locator('p').allInnerTexts()).toEqual([
+        'A → B: Raft → ZAB',
+        expect.stringMatching(/^Only in Raft: Election timeout 300 ms/),
+        expect.stringMatching(
+          /^Only in ZAB: .*Sync limit 300 ms.*a get goes through the broadcast/,
+        ),
+      ])
       const outages = await user.figure('outage')
       expect(outages.flat().every((ms) => ms > 300)).toBe(true)
 
@@ -166,13 +172,16 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
     }))
 
   test('from which election timeout is a cluster stable, with 5 % loss?', () =>
-    ask(async (user) => {
+    ask(async (user, page) => {
       await user.type('Lost messages', '5')
       await user.press('Vary one setting')
       await user.choose('Setting', 'Election timeout')
-      await user.type('Values', '55, 300')
-      const [short = 0, long] = await user.varied('Changes of leader')
-      expect([short > 0, long]).toEqual([true, 0])
+      await user.choose('Figure', 'Changes of leader')
+      await user.type('Values', '60, 300')
+      const cells = page.locator('[data-state=complete] tbody tr > :nth-child(2)')
+      await cells.first().waitFor()
+      // The median, and the range over the seeds.
+      expect(await cells.allTextContents()).toEqual(['00 – 1', '0'])
     }))
 
   test('how does TCC compare with XA on one hot row?', () =>
@@ -202,7 +211,7 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
       await user.type('Nodes', '2')
       await page
         .getByRole('alert')
-        .getByText(/faults\[0\]: expected one of n1, n2.*found "n3"/)
+        .getByText('This change takes away the target of fault 1.')
         .waitFor()
       expect(await page.getByRole('textbox', { name: 'Nodes' }).inputValue()).toBe('3')
       await user.press('Remove: n3 crashes')
@@ -225,6 +234,24 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
         .locator('[data-testid=variation][data-state=cancelled]')
         .getByText(/some runs are missing/)
         .waitFor()
+    }))
+
+  test('a point of the kept run opens with its twin, and the letters follow', () =>
+    ask(async (user, page) => {
+      await user.type('Duration', '3000')
+      await user.press('Compare with a copy')
+      await user.type('Delay, one way', '20')
+      await user.press('Vary one setting')
+      await user.type('Seeds', '1')
+      await user.varied('Answers per second')
+      await user.press('A, 5')
+      await page
+        .getByTestId('differences')
+        .getByText('A → B: Delay, one way 20 ms → 1 ms')
+        .waitFor()
+      const [a = 0, b = 0] = await user.varied('all operations: p50, ms')
+      expect([a > 80, b < 10]).toEqual([true, true])
+      expect(await page.getByRole('textbox', { name: 'Nodes' }).inputValue()).toBe('5')
     }))
 
   test('a lesson continues as an experiment', async () => {

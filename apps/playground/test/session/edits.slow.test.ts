@@ -1,4 +1,4 @@
-import { blankScenario, run, settingsOf, withSettings } from '@lockstep/sim'
+import { blankScenario, figuresOf, run, settingsOf, withSettings } from '@lockstep/sim'
 import { inLab, withFault, withOperation } from '@lockstep/sim/internal'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -187,5 +187,19 @@ test('a renamed site keeps its links and faults, and one with a fault cannot be 
   })
   expect(
     await page.run({ type: 'edit', edit: { do: 'remove-site', site: '法兰克福' } }),
-  ).toMatchObject({ type: 'refused' })
+  ).toMatchObject({ code: 'fault-needs' })
 })
+
+test.each(['lock', 'tx', 'idgen'])(
+  'one dead node of %s stops only its own clients',
+  async (name) => {
+    const lab = labNamed(name)
+    const faults = [{ do: 'crash', node: 'n1', at: 900, lasts: true }]
+    const scenario = withSettings(
+      lab,
+      { ...blankScenario(lab), faults },
+      { 'load.fromMs': 800, healMs: 4000 },
+    )
+    expect(figuresOf(lab, await run(lab, scenario)).longestOutage.ms).toBeLessThan(1000)
+  },
+)

@@ -1,11 +1,11 @@
 import type { Form } from '@lockstep/sim'
 import type { IdLabConfig } from './config.ts'
-import { countMax, type IdOp, type IdValue } from './work.ts'
+import { countMax, drawOperation, type IdOp, type IdValue, knobs } from './work.ts'
 
 /** The new experiment of ids: requests for one id each, of all three kinds, so that they can be compared. */
 export const form: Form<IdLabConfig, IdOp, IdValue> = {
   name: 'IDs',
-  blank: { load: { clients: 4, fromMs: 2_000, thinkMs: 50, mix: { insertShare: 0, countMax: 1 } } },
+  note: 'Each client asks one generator, and does not fail over.',
   settings: [
     { name: 'nodes', label: 'Generators', isServers: true, values: [1, 2, 4] },
     { name: 'workerIds', label: 'Worker ids', isServers: true },
@@ -22,5 +22,9 @@ export const form: Form<IdLabConfig, IdOp, IdValue> = {
       isInteger: true,
     },
   ],
+  load: {
+    mix: { ...knobs, insertShare: 0, countMax: 1 },
+    operation: ({ node, mix, draw }) => drawOperation(mix, node, draw),
+  },
   nameOf: (op) => (op.type === 'next' ? op.kind : op.type),
 }

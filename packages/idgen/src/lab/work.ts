@@ -51,18 +51,23 @@ export function generateWork(
   nodes: readonly NodeId[],
   draw: Draw,
 ): ScriptedWork<IdOp> {
-  const { segmentShare, counterShare, insertShare, countMax: most } = { ...knobs, ...work }
-  return spread(work, draw, () => {
-    const common = {
-      count: 1 + Math.floor(most * draw('count') ** 3),
-      node: nodes[Math.floor(draw('node') * nodes.length)] as NodeId,
-    }
-    const drawn = draw('kind')
-    if (drawn >= 1 - insertShare) {
-      return { type: 'insert', version: draw('version') < 0.5 ? 4 : 7, ...common }
-    }
-    return { type: 'next', kind: kindOf(drawn, segmentShare, counterShare), ...common }
-  })
+  return spread(work, draw, () =>
+    drawOperation(work, nodes[Math.floor(draw('node') * nodes.length)] as NodeId, draw),
+  )
+}
+
+export function drawOperation(
+  given: Readonly<Record<string, number>>,
+  node: NodeId,
+  draw: Draw,
+): IdOp {
+  const { segmentShare, counterShare, insertShare, countMax: most } = { ...knobs, ...given }
+  const common = { count: 1 + Math.floor(most * draw('count') ** 3), node }
+  const drawn = draw('kind')
+  if (drawn >= 1 - insertShare) {
+    return { type: 'insert', version: draw('version') < 0.5 ? 4 : 7, ...common }
+  }
+  return { type: 'next', kind: kindOf(drawn, segmentShare, counterShare), ...common }
 }
 
 function kindOf(drawn: number, segmentShare: number, counterShare: number): IdKind {

@@ -1,6 +1,6 @@
 import type { Form } from '@lockstep/sim'
 import type { LockLabConfig } from './config.ts'
-import type { LockOp, LockValue } from './work.ts'
+import { drawShow, knobs, type LockOp, type LockValue } from './work.ts'
 
 const isLibrary = ({ textbook }: LockLabConfig): boolean => textbook === undefined
 const hasRedis = (config: LockLabConfig): boolean => isLibrary(config) && config.store === 'redis'
@@ -8,7 +8,11 @@ const hasRedis = (config: LockLabConfig): boolean => isLibrary(config) && config
 /** The new experiment of locks. A sale holds its lock for a while, so the clients ask less often than elsewhere. */
 export const form: Form<LockLabConfig, LockOp, LockValue> = {
   name: 'Locks',
-  blank: { load: { clients: 4, fromMs: 2_000, thinkMs: 150 } },
+  note: 'Each client asks one application, and does not fail over.',
+  blank: {
+    load: { clients: 4, fromMs: 2_000, thinkMs: 150 },
+    work: { script: [], timeoutMs: 3_000 },
+  },
   settings: [
     { name: 'nodes', label: 'Applications', isServers: true, values: [1, 2, 4] },
     { name: 'store', label: 'Lock store', isServers: true, applies: isLibrary },
@@ -42,4 +46,8 @@ export const form: Form<LockLabConfig, LockOp, LockValue> = {
     { name: 'waitMs', label: 'Longest wait for a lock' },
     { name: 'load.firstShare', label: 'Requests for one lock' },
   ],
+  load: {
+    mix: knobs,
+    operation: ({ node, mix, draw }) => ({ type: 'book', show: drawShow(mix, draw), node }),
+  },
 }

@@ -46,12 +46,16 @@ export function generateWork(
   nodes: readonly NodeId[],
   draw: Draw,
 ): ScriptedWork<LockOp> {
-  const { firstShare } = { ...knobs, ...work }
   return spread(work, draw, () => ({
     type: 'book',
-    show: draw('show') < firstShare ? shows[0] : shows[1],
+    show: drawShow(work, draw),
     node: nodes[Math.floor(draw('node') * nodes.length)] as NodeId,
   }))
+}
+
+export function drawShow(given: Readonly<Record<string, number>>, draw: Draw): Show {
+  const { firstShare } = { ...knobs, ...given }
+  return draw('show') < firstShare ? shows[0] : shows[1]
 }
 
 /** Checks liveness: after healing, every box office must be able to sell a seat of every show. */

@@ -21,6 +21,7 @@ export const form: Form<RaftLabConfig, LabOp, LabValue> = {
     { name: 'heartbeatMs', label: 'Heartbeat' },
     { name: 'reads', label: 'Reads', applies: isLibrary },
     { name: 'preVote', label: 'Pre-vote', applies: isLibrary },
+    { name: 'voters', label: 'First members (0 is all)', isRare: true, maxOf: (nodes) => nodes },
     ...keyLoadSettings,
   ],
   load: { mix: keyLoadMix, operation: drawKeyOperation },

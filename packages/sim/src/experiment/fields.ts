@@ -16,6 +16,8 @@ import type { Section, Setting } from './setting.ts'
 export interface Field extends Setting {
   /** False if it has no effect under the other settings. */
   readonly applies: boolean
+  /** Whether its limit depends on the number of nodes. */
+  readonly followsNodes?: boolean
   readonly set: (scenario: Scenario, value: SettingValue) => Scenario
 }
 
@@ -58,6 +60,7 @@ export function fieldsOf(lab: Lab, scenario: Scenario): readonly Field[] {
     ...common.flatMap(([path, section, label, limits]) => {
       const field = { ...pathField(path, given, limits), section, label }
       if (path === 'nodes') return [{ ...field, values: [3, 5, 7] }]
+      if (path in otherLoop && scenario.load !== undefined) return [loopField(field)]
       return field.value === null ? [] : [path === 'healMs' ? durationField(field) : field]
     }),
     ...parameterFields(lab, scenario),
@@ -71,7 +74,7 @@ export function fieldsOf(lab: Lab, scenario: Scenario): readonly Field[] {
   }))
   const all = [...plain, ...configured]
   const declared = (lab.form?.settings ?? []).flatMap(
-    (declaration) => declaredField(declaration, all, resolved.config) ?? [],
+    (declaration) => declaredField(declaration, all, resolved) ?? [],
   )
   const others = all.filter(({ name }) => !declared.some((one) => one.name === name))
   // A lab that declares nothing has few settings, so all are shown.
@@ -93,6 +96,21 @@ function pathField(path: string, values: object, limits: Limits): Field {
     value: value as SettingValue,
     applies: true,
     set: (scenario, next) => withField(scenario, keys, next ?? undefined) as Scenario,
+  }
+}
+
+const otherLoop: Readonly<Record<string, string>> = {
+  'load.thinkMs': 'perSecond',
+  'load.perSecond': 'thinkMs',
+}
+
+/** Setting the pause or the rate also chooses between a closed and an open loop. */
+function loopField(field: Field): Field {
+  const other = ['load', otherLoop[field.name] ?? '']
+  return {
+    ...field,
+    applies: field.value !== null,
+    set: (scenario, value) => withField(field.set(scenario, value), other, undefined) as Scenario,
   }
 }
 
@@ -178,7 +196,7 @@ function faultFields(lab: Lab, scenario: Scenario): readonly Field[] {
 function declaredField(
   declaration: SettingDeclaration,
   all: readonly Field[],
-  config: object,
+  { config, nodes }: ResolvedScenario,
 ): Field | undefined {
   const { name, label, isServers, factors, values, limits, isInteger } = declaration
   const named = (wanted: string): Field | undefined => all.find((one) => one.name === wanted)
@@ -190,10 +208,11 @@ function declaredField(
     ...field,
     name,
     label,
-    section: isServers === true ? 'servers' : section,
+    section: declaration.isRare === true ? 'more' : isServers === true ? 'servers' : section,
     applies: declaration.applies?.(config) ?? true,
     ...(values && { values }),
     ...(limits && { min: limits[0], max: limits[1] }),
+    ...(declaration.maxOf && { max: declaration.maxOf(nodes), followsNodes: true }),
     ...(isInteger === true && { isInteger }),
     ...(factors && {
       set: (scenario, value) =>

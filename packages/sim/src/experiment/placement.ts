@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/process'
 import type { Lab } from '../lab/lab.ts'
 import type { Scenario } from '../scenario.ts'
+import { Sites } from '../sites.ts'
 import { isProfile, writeOut } from '../write-out.ts'
 
 /** The scenario with some participants moved to a site. */
@@ -10,6 +11,32 @@ export function withPlaced(scenario: Scenario, ids: readonly NodeId[], site: str
     return [name, name === site ? [...others, ...ids] : others] as const
   })
   return { ...scenario, sites: Object.fromEntries(sites) }
+}
+
+/** About the one-way delay between two continents. */
+const siteDelayMs = 80
+
+/**
+ * The scenario with one more site, far from all others. The first split leaves a majority of the nodes where they are,
+ * and every later site takes one node.
+ */
+export function withNewSite(lab: Lab, scenario: Scenario, name: string): Scenario {
+  const [first = name === 'east' ? 'west' : 'east', ...others] = Object.keys(scenario.sites ?? {})
+  const placed = new Sites(scenario)
+  const movable = lab
+    .processes(writeOut(lab, scenario))
+    .flatMap(({ is, id }) => (is === 'node' && (placed.of(id) ?? first) === first ? [id] : []))
+  const moved = others.length === 0 ? Math.max(1, Math.floor((movable.length - 1) / 2)) : 1
+  const links = [first, ...others].map((site) => ({
+    between: [site, name] as const,
+    delayMs: siteDelayMs,
+  }))
+  const grown = {
+    ...scenario,
+    sites: { [first]: [], ...scenario.sites, [name]: [] },
+    links: [...(scenario.links ?? []), ...links],
+  }
+  return withPlaced(grown, movable.slice(Math.max(1, movable.length - moved)), name)
 }
 
 /** The scenario without the participants that its sites name and that it no longer has. */

@@ -7,21 +7,22 @@ import { checkRunnable } from '../runnable.ts'
 import type { Scenario } from '../scenario.ts'
 import { atLeast, atMost, oneOf, ScenarioError } from '../scenario-error.ts'
 import { parseScenario } from '../scenario-parse.ts'
+import { isSiteName } from '../sites.ts'
 import { writeOut } from '../write-out.ts'
 import { type Field, fieldsOf } from './fields.ts'
-import { withoutAbsentees } from './placement.ts'
+import { withNewSite, withoutAbsentees } from './placement.ts'
 import type { Setting } from './setting.ts'
 
 /** The settings that have an effect on a scenario, with their values. */
 export function settingsOf(lab: Lab, scenario: Scenario): readonly Setting[] {
-  return fieldsOf(lab, scenario).flatMap(({ applies, set: _set, ...setting }) =>
-    applies ? [setting] : [],
+  return fieldsOf(lab, scenario).flatMap(
+    ({ applies, set: _set, followsNodes: _follows, ...setting }) => (applies ? [setting] : []),
   )
 }
 
 /**
  * The scenario with other values, by the names of `settingsOf`. A string is read as its setting's type, as on
- * a command line. Throws a `ScenarioError` for an unknown name, a setting without effect, a value that is out
+ * a command line. `sites.NAME` adds that site if it is missing. Throws a `ScenarioError` for an unknown name, a setting without effect, a value that is out
  * of range, and a change that takes away what a fault names.
  */
 export function withSettings(
@@ -31,13 +32,21 @@ export function withSettings(
 ): Scenario {
   let edited = scenario
   for (const [name, value] of Object.entries(values)) {
+    const [, site] = /^sites\.(.+)$/.exec(name) ?? []
+    if (site !== undefined && isSiteName(site) && !Object.hasOwn(edited.sites ?? {}, site))
+      edited = withNewSite(lab, edited, site)
     const fields = fieldsOf(lab, edited)
     const field = fields.find((one) => one.name === name)
     if (field === undefined) throw unknownSetting(name, fields)
     edited = field.set(edited, valueFor(field, value))
   }
   const checked = checkEdit(lab, scenario, edited)
-  const idle = fieldsOf(lab, checked).find(({ name, applies }) => !applies && name in values)
+  const after = fieldsOf(lab, checked)
+  for (const { name, value, max = Number.POSITIVE_INFINITY, followsNodes } of after) {
+    if (followsNodes === true && 'nodes' in values && Number(value) > max)
+      throw new ScenarioError(name, atMost(max), value)
+  }
+  const idle = after.find(({ name, applies }) => !applies && name in values)
   if (idle === undefined) return checked
   const expected = worded('scenario.applies', 'a setting that has an effect beside the others')
   throw new ScenarioError('setting', expected, idle.name)

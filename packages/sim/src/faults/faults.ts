@@ -107,9 +107,9 @@ export class Faults {
       const { fault, end } = logged.record
       if (!isLinkFault(fault) || end !== undefined) continue
       const added = this.#links.linksOf(fault).filter((link) => known?.has(link) === false)
-      const injection = this.#links.apply(fault, added)
-      injections.push(injection)
-      logged.effects = [...logged.effects, ...injection.effects]
+      const more = this.#links.apply(fault, added)
+      injections.push(...more)
+      logged.effects = [...logged.effects, ...more.flatMap(({ effects }) => effects)]
     }
     this.#known = new Set(this.#world.topology.links())
   }
@@ -127,16 +127,31 @@ export class Faults {
     logged.effects = injections.flatMap(({ effects }) => effects)
     this.#active = this.#active.filter((one) => one.logged.record.end === undefined)
     this.#active.push({ logged, injections })
-    const undo = undoOf(injections)
-    if (undo !== undefined) this.#undoLater(fault, undo)
+    if (undoOf(injections) !== undefined)
+      this.#undoLater(fault, () => this.#end({ logged, injections }))
+  }
+
+  /** Undoes a fault, except where a lasting one has the same effect. Cuts are counted, so they need no such care. */
+  #end({ logged, injections }: ActiveFault): void {
+    logged.effects = []
+    for (const {
+      effects: [effect],
+      undo,
+    } of injections) {
+      const [other, staying] =
+        (effect && effect.aspect !== 'cut' && this.log.lastingLike(effect)) || []
+      if (other === undefined) undo?.()
+      else other.record = { ...other.record, hasEffect: true }
+      staying?.restore?.()
+    }
   }
 
   /** The live host drops a silent connection after its idle timeout, and a new one works. */
-  #silence(node: NodeId): Injection {
-    const injection = this.#links.apply({ do: 'isolate', node })
-    const undo = (): void => injection.undo?.()
+  #silence(node: NodeId): readonly Injection[] {
+    const injections = this.#links.apply({ do: 'isolate', node })
+    const undo = (): void => undoOf(injections)?.()
     this.#world.at(this.#world.now + microseconds(linkSilenceMs), () => this.log.after(undo))
-    return injection
+    return injections
   }
 
   /** Undoes a fault after its duration from now, unless a heal ends it first. */
@@ -156,8 +171,8 @@ export class Faults {
   #injectionsOf(fault: Fault & Pick<TimedFault, 'lasts'>): readonly Injection[] {
     if (fault.do === 'heal') this.#heal(fault.lasts === true)
     else if (fault.do === 'intrude') this.#intrude(fault)
-    else if (fault.do === 'silence') return [this.#silence(fault.node)]
-    else if (isLinkFault(fault)) return [this.#links.apply(fault)]
+    else if (fault.do === 'silence') return this.#silence(fault.node)
+    else if (isLinkFault(fault)) return this.#links.apply(fault)
     else if (fault.do !== 'add' && fault.do !== 'remove')
       return this.#hit(fault.node).map((target) => this.#participants.apply(target, fault))
     return []
@@ -183,6 +198,7 @@ export class Faults {
     const staying = all ? [] : this.log.lasting
     this.#links.heal(staying)
     this.#participants.heal(staying)
+    for (const effect of staying) this.log.lastingLike(effect)?.[1].restore?.()
     for (const { logged, injections } of this.#active) {
       if (all || logged.record.fault.lasts !== true) for (const one of injections) one.cancel?.()
     }
@@ -228,7 +244,7 @@ export class Faults {
   }
 }
 
-/** Undoes all injections of a list, also those that are added to it later. */
+/** Undoes all injections of a list; `undefined` if none can be undone. */
 function undoOf(injections: readonly Injection[]): Undo | undefined {
   if (injections.every(({ undo }) => undo === undefined)) return undefined
   return () => {

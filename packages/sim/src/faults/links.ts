@@ -17,24 +17,24 @@ export class LinkFaults {
     this.#targets = targets
   }
 
-  apply(fault: LinkFault, links: readonly Link[] = this.linksOf(fault)): Injection {
+  apply(fault: LinkFault, links: readonly Link[] = this.linksOf(fault)): readonly Injection[] {
     switch (fault.do) {
       case 'slow':
-        return this.#set('slow', links, microseconds(fault.by))
+        return links.map((link) => this.#set('slow', link, microseconds(fault.by)))
       case 'lose':
-        return this.#set('lose', links, fault.share)
+        return links.map((link) => this.#set('lose', link, fault.share))
       case 'hold':
-        return this.#hold(links)
+        return links.map((link) => this.#hold(link))
       case 'release':
         for (const link of links) this.#release(link)
-        return { effects: [] }
+        return []
       case 'mend':
         for (const link of links) this.#mend(link)
-        return { effects: [] }
+        return []
       case 'cut':
       case 'isolate':
       case 'partition':
-        return this.#cut(links)
+        return [this.#cut(links)]
       default:
         return unreachable(fault)
     }
@@ -47,8 +47,8 @@ export class LinkFaults {
         staying.filter((one) => one.target === link && one.aspect === aspect).length
       if (count('cut') === 0) this.#mend(link)
       else link.cuts = count('cut')
-      if (link.extraDelay !== 0 && count('slow') === 0) this.#set('slow', [link], 0)
-      if (link.extraLoss !== 0 && count('lose') === 0) this.#set('lose', [link], 0)
+      if (link.extraDelay !== 0 && count('slow') === 0) this.#set('slow', link, 0)
+      if (link.extraLoss !== 0 && count('lose') === 0) this.#set('lose', link, 0)
       if (count('hold') === 0) this.#release(link)
     }
   }
@@ -118,16 +118,14 @@ export class LinkFaults {
     this.#world.hangUp(link, this.#record('mend', link, 0))
   }
 
-  #hold(links: readonly Link[]): Injection {
-    const effects = links.map((link) => {
-      if (link.held === undefined) this.#record('hold', link, 0)
-      link.held ??= []
-      return { target: link, aspect: 'hold', isInForce: () => link.held !== undefined } as const
-    })
-    const undo = (): void => {
-      for (const link of links) this.#release(link)
+  #hold(link: Link): Injection {
+    if (link.held === undefined) this.#record('hold', link, 0)
+    link.held ??= []
+    const isInForce = (): boolean => link.held !== undefined
+    return {
+      effects: [{ target: link, aspect: 'hold', isInForce }],
+      undo: () => this.#release(link),
     }
-    return { effects, undo }
   }
 
   #release(link: Link): void {
@@ -141,17 +139,18 @@ export class LinkFaults {
     }
   }
 
-  #set(aspect: 'slow' | 'lose', links: readonly Link[], value: number): Injection {
+  #set(aspect: 'slow' | 'lose', link: Link, value: number): Injection {
     const field = aspect === 'slow' ? 'extraDelay' : 'extraLoss'
-    const effects = links.map((link) => {
-      link[field] = value
-      this.#record(aspect, link, value)
-      return { target: link, aspect, isInForce: () => value !== 0 && link[field] === value }
-    })
-    const undo = (): void => {
-      for (const link of links) if (link[field] === value) this.#set(aspect, [link], 0)
+    link[field] = value
+    this.#record(aspect, link, value)
+    const isInForce = (): boolean => value !== 0 && link[field] !== 0
+    const restore = (): void => {
+      if (link[field] !== value) this.#set(aspect, link, value)
     }
-    return { effects, undo }
+    const undo = (): void => {
+      if (link[field] === value) this.#set(aspect, link, 0)
+    }
+    return { effects: [{ target: link, aspect, isInForce, restore }], undo }
   }
 
   #record(

@@ -38,6 +38,8 @@ export interface Effect {
   readonly target: object
   readonly aspect: Aspect
   readonly isInForce: () => boolean
+  /** Sets its value again, after a fault that replaced that value has ended. */
+  readonly restore?: () => void
 }
 
 /** An injected fault that may still change. */
@@ -60,8 +62,13 @@ export class FaultLog {
     return this.#all.map(({ record }) => record)
   }
 
-  get inForce(): readonly LoggedFault[] {
-    return this.#inForce
+  /** The latest lasting fault that has an effect like this one, and that effect. */
+  lastingLike({ target, aspect }: Effect): readonly [LoggedFault, Effect] | undefined {
+    for (const logged of this.#inForce.toReversed()) {
+      const effect = logged.effects.find((one) => one.target === target && one.aspect === aspect)
+      if (logged.record.fault.lasts === true && effect !== undefined) return [logged, effect]
+    }
+    return undefined
   }
 
   /** The effects that outlast a heal. */

@@ -4,7 +4,7 @@ import { type DetachedDisk, emptyDisk, SimNode } from '../node.ts'
 import type { SimClient } from '../sim-client.ts'
 import { rows } from '../trace.ts'
 import type { SimWorld } from '../world.ts'
-import type { Injection, ParticipantFault, Undo } from './effects.ts'
+import { changesParticipant, type Injection, type ParticipantFault, type Undo } from './effects.ts'
 import type { Aspect, Effect } from './log.ts'
 import type { Targets } from './targets.ts'
 
@@ -56,6 +56,7 @@ export class ParticipantFaults {
       target,
       aspect,
       isInForce: () => this.#has(target, aspect),
+      restore: () => this.#restore(target, fault),
     }))
     return { effects, undo }
   }
@@ -81,6 +82,13 @@ export class ParticipantFaults {
       if (ends(client, 'paused')) client.resume()
       if (ends(client, 'down')) client.start()
     }
+  }
+
+  #restore(target: SimNode | SimClient, fault: ParticipantFault): void {
+    if (!changesParticipant(fault, target)) return
+    if (fault.do === 'stall' || fault.do === 'throttle') this.apply(target, fault)
+    if (fault.do === 'clock' && (fault.rate ?? 1) !== target.clock.rate)
+      this.#clock(target, undefined, fault.rate)
   }
 
   #has(target: SimNode | SimClient, aspect: Aspect): boolean {

@@ -34,6 +34,8 @@ export interface Figures {
   readonly total: OperationFigures
   /** By the name of the operation, such as `put`. */
   readonly operations: Readonly<Record<string, OperationFigures>>
+  /** The answers that came after the period, when the load had ended. They are in no rate, cost or chart. */
+  readonly lateAnswers: number
   readonly answersPerSecond: number
   readonly longestOutage: Outage | null
   /** How often another election was won after the run's first; `null` in a lab without leaders. */
@@ -70,6 +72,7 @@ export function figuresOf<Config, Op, Value>(
     operations: Object.fromEntries(
       names.map((name) => [name, operationFigures(samples.filter((one) => one.name === name))]),
     ),
+    lateAnswers: samples.filter((one) => one.outcome === 'answered').length - answered,
     answersPerSecond: perSecond(answered, to - from),
     longestOutage: longestOutage(samples, to),
     leaderChanges: lab.form?.leaderMark === undefined ? null : Math.max(0, elections - 1),
@@ -92,7 +95,7 @@ export function figuresOf<Config, Op, Value>(
 }
 
 function periodOf(
-  { scenario: { load, healMs } }: Run<unknown>,
+  { scenario: { load, healMs }, end: runEnd }: Run<unknown>,
   samples: readonly Sample[],
 ): readonly [from: number, to: number] {
   let from = load === undefined ? (samples[0]?.start ?? 0) : load.fromMs * 1000
@@ -102,7 +105,9 @@ function periodOf(
     from = Math.min(from, start)
     to = Math.max(to, end)
   }
-  return samples.length === 0 && load === undefined ? [0, healMs * 1000] : [from, to]
+  if (samples.length === 0 && load === undefined) to = healMs * 1000
+  // A run may have been cut short at its limit.
+  return [Math.min(from, runEnd), Math.min(to, runEnd)]
 }
 
 /** Messages by type and syncs within the period, and the elections that were won until its end. */

@@ -11,7 +11,7 @@ export interface Outage {
 
 /**
  * The longest outage; `null` without operations. An outage begins with an answer, or with the next request
- * if none was pending then, so idle time before it does not count. `samples` are in the order of their starts.
+ * if none was pending then, so idle time before it does not count. It begins by `to`. `samples` are in the order of their starts.
  */
 export function longestOutage(samples: readonly Sample[], to: number): Outage | null {
   const answers = samples
@@ -25,7 +25,8 @@ export function longestOutage(samples: readonly Sample[], to: number): Outage | 
     const pending = samples[first]
     if (pending === undefined) break
     const from = Math.max(lastAnswer, pending.start)
-    const ms = ((answer ?? Math.max(to, from)) - from) / 1000
+    if (from > to) break
+    const ms = ((answer ?? to) - from) / 1000
     if (ms >= 0 && (longest === null || ms > longest.ms))
       longest = { fromMs: from / 1000, ms, hasEnded: answer !== undefined }
     lastAnswer = answer ?? lastAnswer

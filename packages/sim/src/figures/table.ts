@@ -12,6 +12,7 @@ export function metricsOf(figures: Figures): Readonly<Record<string, number | nu
   return Object.fromEntries([
     ['answersPerSecond', answersPerSecond],
     ...below('total', total),
+    ['lateAnswers', figures.lateAnswers],
     ...Object.entries(operations).flatMap(([name, one]) => below(`operations.${name}`, one)),
     ['longestOutage.ms', longestOutage?.ms ?? null],
     ...(leaderChanges === null ? [] : [['leaderChanges', leaderChanges] as const]),

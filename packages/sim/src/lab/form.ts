@@ -19,6 +19,10 @@ export interface SettingDeclaration<Config = object> {
   /** Limits that are narrower than the schema's. */
   readonly limits?: readonly [min: number, max: number]
   readonly isInteger?: boolean
+  /** Whether it stays folded away with the undeclared settings. */
+  readonly isRare?: boolean
+  /** Its limit, for a number of nodes. */
+  maxOf?(nodes: number): number
   /** Whether it has an effect under these settings. Otherwise it is hidden, and cannot be set. */
   applies?(config: Config): boolean
 }
@@ -27,7 +31,8 @@ export interface SettingDeclaration<Config = object> {
 export interface LoadTurn {
   /** Its index among all operations, from 0. */
   readonly index: number
-  readonly nodes: readonly NodeId[]
+  /** The node of its client, for a lab whose clients do not fail over. A dead node then stops only its own clients. */
+  readonly node: NodeId
   /** The load's mix, with all defaults. */
   readonly mix: Readonly<Record<string, number>>
   /** Numbers in [0, 1) by label, drawn from the seed. */
@@ -38,6 +43,8 @@ export interface LoadTurn {
 export interface Form<Config = object, Op = unknown, Value = unknown> {
   /** A short name of the system, such as 'Raft', which `system.LAB` translates. The lab's title by default. */
   readonly name?: string
+  /** One sentence that a reader of its figures must know, which `note.LAB` translates. */
+  readonly note?: string
   /** How the new experiment differs from the common one. */
   readonly blank?: Partial<Scenario<Config, Op>>
   readonly settings?: readonly SettingDeclaration<Config>[]

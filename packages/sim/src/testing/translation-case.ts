@@ -23,6 +23,7 @@ export async function mustSpeakChinese<Config, Op, Value>(
   gaps.checkIds('glyph', ...Object.keys(legend.glyphs))
   if (legend.around !== undefined) gaps.checkIds('legend', 'around')
   if (lab.form?.name !== undefined) gaps.checkIds('system', lab.name)
+  if (lab.form?.note !== undefined) gaps.checkIds('note', lab.name)
   gaps.checkIds('setting', ...(lab.form?.settings ?? []).map(({ name }) => name))
   gaps.checkIds('flaw', ...lab.flaws.map(({ name }) => name))
   for (const line of console.examples.flatMap((one) => [one, `?${one}`, one.replace(/ .*/, '')])) {

@@ -33,6 +33,19 @@ test('operations without an answer are counted beside the percentiles, and make 
   })
 })
 
+test('the period ends where a run is cut short', async () => {
+  const scenario = { ...exact, load: { clients: 2, fromMs: 0, thinkMs: 20 }, healMs: 100_000 }
+  const figures = figuresOf(lab, await run(lab, scenario, { stepsMax: 2000 }))
+  expect(figures.answersPerSecond).toBeCloseTo(2000 / 23, -1)
+})
+
+test('an answer after the load is counted apart, and is in no rate', async () => {
+  const load = { clients: 1, fromMs: 0, thinkMs: 10 }
+  const faults = [{ do: 'pause', node: 'n1', at: 900 }]
+  const { total, lateAnswers, answersPerSecond } = await figuresIn({ load, faults })
+  expect([lateAnswers, answersPerSecond]).toEqual([1, total.answered - 1])
+})
+
 test('a response that rejects the operation counts as failed', async () => {
   const strict = { ...lab, form: { isRejection: (count) => count === 0 } }
   const { total } = figuresOf(strict, await runOf({ work: reads(10) }))

@@ -40,6 +40,22 @@ describe.each(faults)('the fault %j', (fault, effect) => {
     expect(latenciesOf(result, 'final')).toEqual([2])
   })
 
+  test.each([true, false])('outlasts a shorter one of its kind, with lasts: %s', async (lasts) => {
+    const other = {
+      ...fault,
+      ...('by' in fault && { by: 200 }),
+      ...('share' in fault && { share: 0.1 }),
+    }
+    const both = [
+      { ...fault, at: 10, lasts: true },
+      { ...other, at: 100, for: 100, lasts },
+      { ...other, at: 300 },
+    ]
+    const result = await runOf({ ...late, faults: both })
+    expect(latenciesOf(result)).toEqual([effect])
+    expect(result.faults.map(({ end }) => end?.at).slice(0, 2)).toEqual([undefined, 200_000])
+  })
+
   test("is ended by the user's heal, and not by the scenario's", async () => {
     const heals = [
       { do: 'heal', at: 500 },

@@ -78,6 +78,25 @@ test('fewer nodes leave their sites, but not their faults', () => {
   expect(() => withSettings(lab, faulty, { nodes: 4 })).toThrow('found "n5"')
 })
 
+test('a setting starts a site or an open loop', () => {
+  expect(
+    withSettings(lab, blank, { nodes: 5, 'sites.west': 1, 'load.perSecond': 9 }),
+  ).toMatchObject({
+    sites: { west: ['n5'] },
+    links: [{ between: ['east', 'west'], delayMs: 80 }],
+    load: expect.toSatisfy((load) => load.perSecond === 9 && !('thinkMs' in load)),
+  })
+})
+
+test('a limit can follow the number of nodes, whichever of the two changes', () => {
+  const declared = {
+    ...lab,
+    form: { settings: [{ name: 'copies', label: 'Copies', maxOf: (nodes) => nodes }] },
+  }
+  expect(() => withSettings(declared, blank, { copies: 4 })).toThrow('at most 3')
+  expect(() => withSettings(declared, blank, { nodes: 1 })).toThrow('copies: expected at most 1')
+})
+
 test('values are lists and ranges, within a limit', () => {
   expect(parseValues('3, 5，7 xa')).toEqual(['3', '5', '7', 'xa'])
   expect(parseValues('0..0.3:0.1,1..2')).toEqual(['0', '0.1', '0.2', '0.3', '1', '2'])

@@ -59,8 +59,8 @@ test.each([
   await expect(runOf(change)).rejects.toMatchObject({ path })
 })
 
-test('a site is not dropped for its name', () => {
-  const scenario = JSON.parse(JSON.stringify({ ...exact, sites: { constructor: ['n1'] } }))
+test.each(['constructor', '2', ''])('a site called %j is refused, not dropped or moved', (name) => {
+  const scenario = JSON.parse(JSON.stringify({ ...exact, sites: { east: [], [name]: ['n1'] } }))
   expect(() => parseScenario(scenario, [lab])).toThrow(/^sites: /)
 })
 

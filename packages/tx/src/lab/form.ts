@@ -10,6 +10,7 @@ const isUniform = ({ mode, textbook }: TxLabConfig): boolean =>
 /** The new experiment of transactions: small transfers between two banks, on one row or on several. */
 export const form: Form<TxLabConfig, TxOp, TxValue> = {
   name: 'Transactions',
+  note: 'Each client asks one application, and does not fail over.',
   settings: [
     { name: 'nodes', label: 'Applications', isServers: true, values: [1, 2, 4] },
     { name: 'log', label: 'Decision log', isServers: true, applies: isUniform },

@@ -113,12 +113,12 @@ export function generateWork(
 }
 
 /** Moves one unit between east and west, in either direction, so that no account of a load runs dry. */
-export function drawTransfer({ nodes, mix, draw }: LoadTurn): TxOp {
+export function drawTransfer({ node: through, mix, draw }: LoadTurn): TxOp {
   const used = Math.min(accounts, mix['accounts'] ?? accounts)
   const [from, to] =
     draw('direction') < 0.5 ? (['east', 'west'] as const) : (['west', 'east'] as const)
   const number = 1 + Math.floor(draw('account') * used)
-  return { type: 'transfer', amount: 1, account: number, from, to, node: pick(nodes, draw('node')) }
+  return { type: 'transfer', amount: 1, account: number, from, to, node: through }
 }
 
 /** The banks are audited at the end. */

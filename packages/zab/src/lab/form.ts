@@ -15,7 +15,13 @@ export const blankConfig: Partial<ZabLabConfig> = {
 
 /** The settings that the form offers first for any ensemble. */
 export const ensembleSettings: readonly SettingDeclaration[] = [
-  { name: 'observers', label: 'Observers among them', isServers: true, values: [0, 1, 2] },
+  {
+    name: 'observers',
+    label: 'Observers among them',
+    isServers: true,
+    values: [0, 1, 2],
+    maxOf: (nodes) => nodes - 1,
+  },
   { name: 'syncLimitMs', label: 'Sync limit', values: [60, 80, 100, 150, 200, 300, 500] },
   { name: 'tickMs', label: 'Tick' },
   ...keyLoadSettings,
@@ -24,6 +30,7 @@ export const ensembleSettings: readonly SettingDeclaration[] = [
 /** The new experiment of ZAB. */
 export const form: Form<ZabLabConfig, LabOp, LabValue> = {
   name: 'ZAB',
+  note: 'In ZAB a get goes through the broadcast, so it costs as much as a write.',
   blank: { config: blankConfig },
   settings: ensembleSettings,
   load: { mix: keyLoadMix, operation: drawKeyOperation },

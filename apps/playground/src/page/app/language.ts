@@ -16,10 +16,9 @@ export async function initLanguage(hasStoredLesson: boolean): Promise<void> {
 
 async function change(next: Language, needsPhrases: boolean): Promise<void> {
   await Promise.all([
-    switchLanguage(next),
+    switchLanguage(next).then(() => (document.documentElement.lang = texts.language)),
     next === 'zh' && needsPhrases ? loadPhrases() : undefined,
   ])
-  document.documentElement.lang = texts.language
 }
 
 /** Switches the language and saves the preference. Rejects if its strings cannot be loaded. */

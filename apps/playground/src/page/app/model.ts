@@ -343,6 +343,7 @@ export class Model {
     else if (message.type === 'refused') this.notices.show(message, 'error')
     else if (message.type === 'searching') this.#setSearching(message)
     else this.recording.receive(message)
+    if (message.type === 'refused' && message.code === 'too-long') this.recording.setAbandoned(true)
     if (message.type === 'opened' && message.warning) this.notices.show(message.warning, 'error')
   }
 

@@ -27,6 +27,9 @@ export class Recording {
   readonly traced: Accessor<TracedRun | undefined>
   readonly judged: Accessor<SessionMessage<'judged'> | undefined>
   readonly progress: Accessor<SessionMessage<'progress'> | undefined>
+  /** Whether the session has given up the run, because it is too long. */
+  readonly isAbandoned: Accessor<boolean>
+  readonly setAbandoned: (is: boolean) => void
   /** The nodes of a live cluster whose processes start, and those that run already. */
   readonly starting: Accessor<StartupProgress | undefined>
   /** The gateways of a live cluster that runs, if its lab has them. */
@@ -55,6 +58,9 @@ export class Recording {
     const [progress, setProgress] = createSignal<SessionMessage<'progress'>>()
     const [starting, setStarting] = createSignal<StartupProgress>()
     const [gateway, setGateway] = createSignal<SessionMessage<'gateway'>>()
+    const [isAbandoned, setAbandoned] = createSignal(false)
+    this.isAbandoned = isAbandoned
+    this.setAbandoned = setAbandoned
     this.gateway = gateway
     this.#setGateway = setGateway
     this.starting = starting
@@ -178,6 +184,7 @@ export class Recording {
       this.#setStarting(message.world === 'live' ? { nodes: message.nodes, ready: [] } : undefined)
       this.#setGateway(undefined)
       this.#setTraced(undefined)
+      this.setAbandoned(false)
       this.#setJudged(undefined)
       this.#setProgress(undefined)
       this.#notify()

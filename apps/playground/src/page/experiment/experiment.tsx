@@ -4,6 +4,7 @@ import Redo2 from 'lucide-solid/icons/redo-2'
 import Undo2 from 'lucide-solid/icons/undo-2'
 import { createSignal, For, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
+import { labOf } from '../app/lab.ts'
 import { runTitle } from '../app/scenarios.ts'
 import { PlayerBar } from '../lesson/player-bar.tsx'
 import { LanguageSwitch } from '../panels/language-switch.tsx'
@@ -19,7 +20,7 @@ import { createEditor, type Editor } from '../form/editor.ts'
 import { SettingField } from '../form/fields.tsx'
 import { Form } from '../form/form.tsx'
 import { Results } from './results.tsx'
-import { systemName, words } from '../form/words.ts'
+import { noteOf, systemName, words } from '../form/words.ts'
 
 const halves = ['setup', 'results'] as const
 
@@ -66,10 +67,18 @@ function Bar(): JSX.Element {
       </h1>
       <span class="spring" />
       <div class="row">
-        <IconButton label={words.undo} onClick={() => void model.undo()}>
+        <IconButton
+          label={words.undo}
+          disabled={model.run()?.header.editing?.canUndo !== true}
+          onClick={() => void model.undo()}
+        >
           <Undo2 size={16} />
         </IconButton>
-        <IconButton label={words.redo} onClick={() => void model.redo()}>
+        <IconButton
+          label={words.redo}
+          disabled={model.run()?.header.editing?.canRedo !== true}
+          onClick={() => void model.redo()}
+        >
           <Redo2 size={16} />
         </IconButton>
       </div>
@@ -94,6 +103,7 @@ function Bar(): JSX.Element {
 /** Each lab's new experiment. They are links, so Back returns to the experiment before. Then the seed. */
 function Systems(props: { editor: Editor }): JSX.Element {
   const { model, view } = useApp()
+  const note = (): string => ((lab) => (lab ? noteOf(lab) : ''))(labOf(model))
   const nextSeed = (): void => {
     const seed = ((props.editor.scenario()?.seed ?? 0) + 1) >>> 0
     void props.editor.edit({ do: 'set', values: { seed } })
@@ -119,7 +129,9 @@ function Systems(props: { editor: Editor }): JSX.Element {
           <Dices size={16} />
         </IconButton>
       </div>
-      <p class="meta">{words.noCpu}</p>
+      <p class="meta">
+        {words.noCpu} {note()}
+      </p>
     </div>
   )
 }

@@ -68,7 +68,7 @@ function TimeChart(props: { figures: Figures; bands: Bands }): JSX.Element {
   const [size, watch] = createSize()
   const [chosen, choose] = createSignal<number>()
   const count = (): number => props.figures.intervals.length
-  const step = (): number => (size().width - axisWidth - rightMargin) / count()
+  const step = (): number => Math.max(1, size().width - axisWidth - rightMargin) / count()
   const x = (ms: number): number => {
     const { fromMs, intervalMs } = props.figures
     return axisWidth + step() * Math.min(count(), Math.max(0, (ms - fromMs) / intervalMs))

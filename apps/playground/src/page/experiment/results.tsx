@@ -1,17 +1,20 @@
 import { type Cell, csvOf, metricsOf, variantRow } from '@lockstep/sim/internal'
 import { createMemo, createSignal, For, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import type { Model } from '../app/model.ts'
 import { saveFile } from '../app/save-file.ts'
 import { CentreState } from '../panels/centre-state.tsx'
 import { Pictures } from '../pictures/pictures.tsx'
-import { type Comparison, createComparison, differencesOf } from './comparison.ts'
+import { type Comparison, createComparison } from './comparison.ts'
 import type { Editor } from '../form/editor.ts'
+import { Differences, labName, sidesOf } from './sides.tsx'
 import { OverTime } from './over-time.tsx'
 import { type Column, Costs, Summary } from './summary.tsx'
 import { createVariation, type Study } from './variation.ts'
 import { Vary } from './vary.tsx'
-import { systemName, words } from '../form/words.ts'
+import { words } from '../form/words.ts'
+
+/** A usual run is over before this many steps, and a bar would only flicker. */
+const longRunSteps = 25_000
 
 const tabs = ['time', 'vary', 'costs'] as const
 type Tab = (typeof tabs)[number]
@@ -32,6 +35,9 @@ export function Results(props: { editor: Editor }): JSX.Element {
     if (figures === undefined) return []
     return [...(kept ? [{ ...kept, title: a }] : []), { title: kept ? b : a, figures, verdict }]
   })
+  const swap = async (): Promise<void> => {
+    if (await comparison.swap()) variation.swap()
+  }
   const save = (): void => {
     const csv = csvOf(recordsOf(tab(), columns(), variation.study()))
     // Without a byte order mark, Excel reads Chinese text in the machine's own encoding.
@@ -46,7 +52,11 @@ export function Results(props: { editor: Editor }): JSX.Element {
         </div>
         <Show
           when={columns().length > 0}
-          fallback={<p class="summary empty">{words.figures.running}</p>}
+          fallback={
+            <p class="summary empty">
+              {words.figures[model.recording.isAbandoned() ? 'stopped' : 'running']}
+            </p>
+          }
         >
           <Summary editor={editor} columns={columns()} />
         </Show>
@@ -61,11 +71,12 @@ export function Results(props: { editor: Editor }): JSX.Element {
             )}
           </For>
         </div>
-        <CompareButtons editor={editor} comparison={comparison} />
+        <CompareButtons editor={editor} comparison={comparison} swap={swap} />
         <button type="button" class="button" disabled={!editor.isCurrent()} onClick={save}>
           {words.figures.save}
         </button>
       </div>
+      <Progress editor={editor} />
       <Differences sides={sides()} />
       <div class="results-body" aria-busy={tab() !== 'vary' && !editor.isCurrent()}>
         <Show when={tab() === 'time'} children={<OverTime columns={columns()} />} />
@@ -78,48 +89,35 @@ export function Results(props: { editor: Editor }): JSX.Element {
   )
 }
 
-type Sides = Parameters<typeof Vary>[0]['sides']
-
-/** The current experiment, after the kept one if there is one. */
-function sidesOf(model: Model, editor: Editor, comparison: Comparison): Sides {
-  const [scenario, form] = [editor.scenario(), editor.form()]
-  const [kept, measured] = [comparison.scenario(), comparison.measured()]
-  if (scenario === undefined || form === undefined) return undefined
-  const current = { title: labName(model, scenario.lab), scenario, settings: form.settings }
-  if (kept === undefined) return [current]
-  if (measured === undefined) return undefined
-  const titled = (letter: string, lab: string): string =>
-    kept.lab === scenario.lab ? letter : `${letter}: ${labName(model, lab)}`
-  return [
-    { title: titled('A', kept.lab), scenario: kept, settings: measured.settings },
-    { ...current, title: titled('B', scenario.lab) },
-  ]
-}
-
-function labName(model: Model, name: string): string {
-  const lab = model.catalogue()?.labs.find((one) => one.name === name)
-  return lab === undefined ? name : systemName(lab)
-}
-
-function Differences(props: { sides: Sides }): JSX.Element {
-  const text = (): string | undefined => {
-    const [a, b] = props.sides ?? []
-    if (a === undefined || b === undefined) return undefined
-    const labs =
-      a.scenario.lab === b.scenario.lab ? [] : [`${a.title.slice(3)} → ${b.title.slice(3)}`]
-    const all = [...labs, ...differencesOf(a, b)]
-    return all.length === 0 ? words.compare.same : `${words.compare.differences} ${all.join('; ')}`
-  }
+/** How far a long run has come. Cancelling it takes the last edit back. */
+function Progress(props: { editor: Editor }): JSX.Element {
+  const { model } = useApp()
+  const { progress, judged, isAbandoned } = model.recording
   return (
-    <Show when={text()}>
-      <p class="differences" data-testid="differences">
-        {text()}
-      </p>
+    <Show
+      when={judged() === undefined && !isAbandoned() && (progress()?.steps ?? 0) > longRunSteps}
+    >
+      <div class="row run-progress">
+        <progress
+          aria-label={words.figures.running}
+          max={1000 * (props.editor.scenario()?.healMs ?? 1)}
+          value={progress()?.at ?? 0}
+        />
+        <Show when={model.run()?.header.editing?.canUndo}>
+          <button type="button" class="button" onClick={() => void model.undo()}>
+            {words.vary.cancel}
+          </button>
+        </Show>
+      </div>
     </Show>
   )
 }
 
-function CompareButtons(props: { editor: Editor; comparison: Comparison }): JSX.Element {
+function CompareButtons(props: {
+  editor: Editor
+  comparison: Comparison
+  swap: () => Promise<void>
+}): JSX.Element {
   const { model } = useApp()
   const { comparison } = props
   const peers = (): readonly string[] =>
@@ -149,7 +147,7 @@ function CompareButtons(props: { editor: Editor; comparison: Comparison }): JSX.
         </>
       }
     >
-      <button type="button" class="button" onClick={() => void comparison.swap()}>
+      <button type="button" class="button" onClick={() => void props.swap()}>
         {words.compare.swap}
       </button>
       <button type="button" class="button" onClick={() => comparison.end()}>

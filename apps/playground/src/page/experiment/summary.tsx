@@ -1,5 +1,5 @@
 import type { Verdict } from '@lockstep/process'
-import type { Figures, OperationFigures } from '@lockstep/sim'
+import type { Figures, OperationFigures, Scenario } from '@lockstep/sim'
 import { For, Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { openInspector } from '../app/focus.ts'
@@ -8,6 +8,9 @@ import { translateFact } from '../translate-run.ts'
 import type { Editor } from '../form/editor.ts'
 import { EndFaults } from '../form/fault-list.tsx'
 import { amount, milliseconds, words } from '../form/words.ts'
+
+/** From this one-way delay on, a few round trips exceed the shorter timeouts of the labs. */
+const farMs = 20
 
 /** A run whose figures are shown: the current one, or A or B of a comparison. */
 export interface Column {
@@ -49,6 +52,9 @@ export function Summary(props: { editor: Editor; columns: readonly Column[] }): 
               cell={({ total }) => `${amount(total.failed)} · ${amount(total.unanswered)}`}
             />
           </Show>
+          <Show when={props.columns.some(({ figures }) => hasLateAnswers(figures))}>
+            <Row id="late" label={labels().late} cell={(one) => amount(one.lateAnswers)} />
+          </Show>
           <For each={names()}>
             {(name) => (
               <Row
@@ -85,6 +91,9 @@ export function Summary(props: { editor: Editor; columns: readonly Column[] }): 
 }
 
 function Head(props: { columns: readonly Column[] }): JSX.Element {
+  const { model } = useApp()
+  const reasonOf = ({ verdict }: Column): string | undefined =>
+    verdict && translateFact(model.run(), verdict)
   return (
     <thead>
       <tr>
@@ -93,7 +102,7 @@ function Head(props: { columns: readonly Column[] }): JSX.Element {
           {(column) => (
             <th scope="col">
               <span class="run-title">{props.columns.length > 1 ? column().title : ''}</span>
-              <span data-verdict={column().verdict?.is ?? 'none'} title={column().verdict?.text}>
+              <span data-verdict={column().verdict?.is ?? 'none'} title={reasonOf(column())}>
                 {texts.verdict[column().verdict?.is ?? 'running']}
               </span>
             </th>
@@ -120,6 +129,21 @@ function Latency(props: { of: OperationFigures | undefined }): JSX.Element {
   )
 }
 
+/** The operations that were in flight when the load ended are too few to matter. */
+function hasLateAnswers({ lateAnswers, total }: Figures): boolean {
+  return lateAnswers > 0.02 * total.answered
+}
+
+/** Whether a run without a fault fails much, which timeouts that are too short for its network often cause. */
+function failsByItself(
+  { total, faults }: Figures,
+  { links = [] }: Scenario,
+  delayMs: number,
+): boolean {
+  const isFar = Math.max(delayMs, ...links.map((link) => link.delayMs)) >= farMs
+  return isFar && faults.length === 0 && total.answered < 0.9 * total.count
+}
+
 function outageText({ longestOutage: outage }: Figures): string {
   const time = milliseconds(outage?.ms)
   return outage?.hasEnded === false ? words.figures.atLeast(time) : time
@@ -135,11 +159,22 @@ function Reasons(props: { editor: Editor }): JSX.Element {
       ? []
       : [verdict, ...partial.filter(({ text }) => text !== verdict.text)]
   }
+  const hasShortTimeouts = (): boolean => {
+    const { editor } = props
+    const [figures, scenario] = [editor.figures()?.figures, editor.scenario()]
+    const delayMs = Number(editor.setting('net.delayMinMs')?.value)
+    return (
+      figures !== undefined && scenario !== undefined && failsByItself(figures, scenario, delayMs)
+    )
+  }
   return (
     <div class="reasons" data-testid="reasons">
       <For each={verdicts()}>
         {(verdict) => <p class="meta">{translateFact(model.run(), verdict)}</p>}
       </For>
+      <Show when={hasShortTimeouts()}>
+        <p class="meta">{words.figures.timeouts}</p>
+      </Show>
       <div class="row wrap">
         <Show when={verdicts()[0]?.is === 'violated'}>
           <button type="button" class="button" onClick={() => openInspector(view)}>

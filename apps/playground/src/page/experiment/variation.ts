@@ -22,11 +22,15 @@ export interface Plan {
   readonly metric: string
 }
 
+export interface LinkedRun extends MeasuredVariant {
+  readonly link: string
+}
+
 /** The runs of one experiment: the current one, or A or B of a comparison. */
 export interface Series {
   readonly title: string
   readonly scenario: Scenario
-  readonly runs: readonly MeasuredVariant[]
+  readonly runs: readonly LinkedRun[]
   /** Why a value could not run. */
   readonly refusals: ReadonlyMap<SettingValue, LocalizedMessage>
 }
@@ -35,6 +39,8 @@ export interface Study {
   readonly plan: Plan
   readonly setting: Setting
   readonly series: readonly Series[]
+  /** Whether it is of a comparison. One side may be missing, because it does not have the setting. */
+  readonly isCompared: boolean
   readonly done: number
   readonly all: number
   readonly state: 'running' | 'cancelled' | 'complete'
@@ -47,8 +53,11 @@ export interface Variation {
     plan: Plan,
     setting: Setting,
     sides: readonly Pick<Series, 'title' | 'scenario'>[],
+    isCompared: boolean,
   ): Promise<void>
   cancel(): void
+  /** Follows a swap of A and B. */
+  swap(): void
 }
 
 export function createVariation(model: Model): Variation {
@@ -62,7 +71,7 @@ export function createVariation(model: Model): Variation {
     model.request({ type: 'stop-measure', slot: 'vary' }).catch(() => {})
   }
   onCleanup(cancel)
-  const run: Variation['run'] = async (plan, setting, sides) => {
+  const run: Variation['run'] = async (plan, setting, sides, isCompared) => {
     const own = ++generation
     const variants = variantsOf(plan.values, plan.firstSeed, plan.seeds)
     const all = variants.length * sides.length
@@ -73,7 +82,15 @@ export function createVariation(model: Model): Variation {
     }))
     let done = 0
     const show = (): void => {
-      setStudy({ plan, setting, series, done, all, state: done < all ? 'running' : 'complete' })
+      setStudy({
+        plan,
+        setting,
+        series,
+        isCompared,
+        done,
+        all,
+        state: done < all ? 'running' : 'complete',
+      })
     }
     show()
     for (const variant of variants) {
@@ -87,7 +104,17 @@ export function createVariation(model: Model): Variation {
       }
     }
   }
-  return { study, run, cancel }
+  const swap = (): void => {
+    cancel()
+    const relettered = (one: Series): Series => ({
+      ...one,
+      title: one.title.replace(/^[AB]/, (letter) => (letter === 'A' ? 'B' : 'A')),
+    })
+    setStudy((now) =>
+      now?.isCompared === true ? { ...now, series: now.series.map(relettered).toReversed() } : now,
+    )
+  }
+  return { study, run, cancel, swap }
 }
 
 /** The series with one more run or refusal; `undefined` if the connection was lost. */
@@ -105,6 +132,7 @@ async function withVariant(
     const run = {
       value,
       seed: values.seed,
+      link: response.link,
       verdict: response.verdict.is,
       metrics: metricsOf(response.figures),
     }

@@ -1,20 +1,21 @@
-import { encodeLink, type SettingValue } from '@lockstep/sim'
+import type { SettingValue } from '@lockstep/sim'
 import { type MeasuredVariant, type Spread, spreadOf } from '@lockstep/sim/internal'
-import { createMemo, createSignal, For, Index, type JSX, Show } from 'solid-js'
+import { createMemo, For, Index, type JSX, Show } from 'solid-js'
 import { canonical } from '../app/canonical.ts'
 import { useApp } from '../app/context.ts'
 import { createSize } from '../pictures/size.ts'
 import { texts, translateMessage } from '../texts.ts'
 import { axisWidth, type Band, heightOf, scaleOf, ValueAxis } from './axis.tsx'
 import type { Editor } from '../form/editor.ts'
-import type { Series, Study } from './variation.ts'
+import { scenarioIn } from './comparison.ts'
+import type { LinkedRun, Series, Study, Variation } from './variation.ts'
 import { amount, labelOf, metricLabel, valueText, words } from '../form/words.ts'
 
 /** The runs of one value in one series. */
 interface Point {
   readonly series: Series
   readonly value: SettingValue
-  readonly runs: readonly MeasuredVariant[]
+  readonly runs: readonly LinkedRun[]
   readonly spread: Spread | undefined
 }
 
@@ -28,10 +29,14 @@ interface ResultsProps {
 const chartHeight = 196
 
 /** The runs of a variation, as a chart of one figure and a table of the main ones. */
-export function VaryResults(props: { editor: Editor; study: Study; metric: string }): JSX.Element {
+export function VaryResults(props: {
+  editor: Editor
+  variation: Variation
+  study: Study
+  metric: string
+}): JSX.Element {
   const { model, view } = useApp()
   const { editor } = props
-  const [opened, setOpened] = createSignal<string>()
   const points = createMemo(() =>
     props.study.plan.values.flatMap((value) =>
       props.study.series.map((series): Point => {
@@ -40,24 +45,36 @@ export function VaryResults(props: { editor: Editor; study: Study; metric: strin
       }),
     ),
   )
-  const isOutdated = (): boolean =>
-    ![canonical(props.study.series.at(-1)?.scenario), opened()].includes(
-      canonical(editor.scenario()),
-    )
-  /** A run that went wrong matters more than the median one. */
+  const isOutdated = (): boolean => {
+    const { scenario, link } = model.run()?.header ?? {}
+    const isOfSeries = (one: Series): boolean =>
+      canonical(one.scenario) === canonical(scenario) || one.runs.some((run) => run.link === link)
+    return !props.study.series.some(isOfSeries) && !isPartial()
+  }
+  const isPartial = (): boolean => props.study.isCompared && props.study.series.length === 1
+  /** Opens a run, and gives the other side of a comparison the same value and seed. The open run is always B. */
   const open = async ({ series, value, runs, spread }: Point): Promise<void> => {
-    const seed =
-      runs.find(({ verdict }) => verdict !== 'holds')?.seed ?? spread?.seed ?? runs[0]?.seed
-    const isCurrent =
-      series === props.study.series.at(-1) &&
-      canonical(series.scenario) === canonical(editor.scenario())
+    // A run that went wrong matters more than the median one.
+    const run =
+      runs.find(({ verdict }) => verdict !== 'holds') ??
+      runs.find(({ seed }) => seed === spread?.seed) ??
+      runs[0]
+    const scenario = scenarioIn(run?.link)
+    if (run === undefined || scenario === undefined) return
+    const { isCompared, plan, series: all } = props.study
+    const isKept = isCompared && series.title.startsWith('A')
+    const twin = all
+      .find((one) => one !== series)
+      ?.runs.find((one) => one.value === value && one.seed === run.seed)
+    const versus = twin?.link ?? (isKept ? model.run()?.header.link : view.study().versus)
     const { at } = model.player.moment
-    if (seed === undefined || !(isCurrent || (await model.open(series.scenario, undefined, at))))
-      return
-    const other = props.study.series.find((one) => one !== series)
-    if (other !== undefined) view.setStudy({ versus: encodeLink(other.scenario) })
-    if (await editor.edit({ do: 'set', values: { seed, [props.study.plan.setting]: value } }, at))
-      setOpened(canonical(editor.scenario()))
+    // An edit can be undone, so it is better than opening the run anew.
+    const isOpened =
+      !isCompared && !isOutdated()
+        ? await editor.edit({ do: 'set', values: { seed: run.seed, [plan.setting]: value } }, at)
+        : await model.open(scenario, undefined, at)
+    if (isOpened) view.setStudy({ versus })
+    if (isOpened && isKept) props.variation.swap()
   }
   return (
     <div class="vary-results" data-testid="variation" data-state={props.study.state}>
@@ -65,7 +82,8 @@ export function VaryResults(props: { editor: Editor; study: Study; metric: strin
       <div class="vary-table">
         <Table {...props} points={points()} open={(point) => void open(point)} />
         <p class="meta">
-          {words.vary.caption} {props.study.state === 'cancelled' ? words.vary.cancelled : ''}{' '}
+          {legendOf(props.study)} {words.vary.caption}{' '}
+          {props.study.state === 'cancelled' ? words.vary.cancelled : ''}{' '}
           {isOutdated() ? words.vary.outdated : ''}
         </p>
       </div>
@@ -80,7 +98,7 @@ function Chart(props: ResultsProps): JSX.Element {
     const ends = props.points.flatMap(({ spread }) => (spread ? [spread.min, spread.max] : []))
     return { top: 24, height: chartHeight - 64, scale: scaleOf(ends, true) }
   })
-  const step = (): number => (size().width - axisWidth) / values().length
+  const step = (): number => Math.max(1, size().width - axisWidth) / values().length
   const x = (value: SettingValue): number => axisWidth + step() * (values().indexOf(value) + 0.5)
   const shift = ({ series }: Point): number =>
     12 * (props.study.series.indexOf(series) - (props.study.series.length - 1) / 2)
@@ -256,6 +274,11 @@ function Row(props: ResultsProps & { point: Point; columns: readonly string[] })
   )
 }
 
+function legendOf({ isCompared, series: [one, other] }: Study): string {
+  if (!isCompared || one === undefined) return ''
+  return other === undefined ? words.vary.only(one.title) : `○ ${one.title}  ● ${other.title}.`
+}
+
 function rangeText({ spread, runs }: Point): string {
   const missing = spread?.missing ?? runs.length
   const range =
@@ -265,9 +288,9 @@ function rangeText({ spread, runs }: Point): string {
   return [range, missing > 0 ? words.vary.missing(missing) : ''].filter(Boolean).join(', ')
 }
 
-function pointName({ setting, series }: Study, point: Point): string {
+function pointName({ setting, isCompared }: Study, point: Point): string {
   const value = valueText(setting, point.value)
-  return series.length > 1 ? `${point.series.title}, ${value}` : value
+  return isCompared ? `${point.series.title}, ${value}` : value
 }
 
 function worstOf(runs: readonly MeasuredVariant[]): MeasuredVariant['verdict'] {

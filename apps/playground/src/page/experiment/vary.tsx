@@ -1,18 +1,18 @@
-import type { Scenario, Setting, SettingValue } from '@lockstep/sim'
+import type { Setting, SettingValue } from '@lockstep/sim'
 import { defaultValues, metricsOf, parseValues, variationLimits } from '@lockstep/sim/internal'
 import { createEffect, createMemo, createSignal, type JSX, Show, untrack } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import type { Editor } from '../form/editor.ts'
 import { ChoiceField } from '../form/fields.tsx'
 import { type Plan, readPlan, type Variation } from './variation.ts'
+import { differencesOf, type Side } from './sides.tsx'
 import { VaryResults } from './vary-results.tsx'
 import { labelOf, metricLabel, scaled, unitOf, words } from '../form/words.ts'
 
 interface VaryProps {
   editor: Editor
   variation: Variation
-  /** The experiments to vary, with their settings. `undefined` while one of them is not known yet. */
-  sides: readonly { title: string; scenario: Scenario; settings: readonly Setting[] }[] | undefined
+  sides: readonly Side[] | undefined
 }
 
 /** What the user has entered. */
@@ -54,16 +54,16 @@ export function Vary(props: VaryProps): JSX.Element {
   }
   const start = (text: string): void => {
     const plan = readPlan(text)
-    const varied = plan && editor.setting(plan.setting)
+    const { sides = [] } = props
+    const varied = sides
+      .flatMap(({ settings }) => settings)
+      .findLast(({ name }) => name === plan?.setting)
     setWaiting(undefined)
     view.setStudy({ vary: varied && text })
     setProblem(varied ? undefined : words.vary.unknown)
     if (plan === undefined || varied === undefined) return
     setDraft({ ...plan, values: valuesText(varied, plan.values), seeds: String(plan.seeds) })
-    const sides = props.sides?.filter(({ settings }) =>
-      settings.some(({ name }) => name === varied.name),
-    )
-    void variation.run(plan, varied, sides ?? [])
+    void variation.run(plan, varied, sidesToVary(sides, varied.name), sides.length > 1)
   }
   createEffect(() => {
     const text = waiting()
@@ -89,10 +89,20 @@ export function Vary(props: VaryProps): JSX.Element {
       </form>
       <Show when={problem()}>{(text) => <p role="alert">{text()}</p>}</Show>
       <Show when={variation.study()} fallback={<p class="empty">{words.vary.invite}</p>}>
-        {(study) => <VaryResults editor={editor} study={study()} metric={metric()} />}
+        {(study) => (
+          <VaryResults editor={editor} variation={variation} study={study()} metric={metric()} />
+        )}
       </Show>
     </div>
   )
+}
+
+/** The sides that have a setting. If they differ in nothing else, their runs would be the same. */
+function sidesToVary(sides: readonly Side[], setting: string): readonly Side[] {
+  const having = sides.filter(({ settings }) => settings.some(({ name }) => name === setting))
+  const [a, b] = having
+  if (a === undefined || b === undefined || a.scenario.lab !== b.scenario.lab) return having
+  return [...differencesOf(a, b).keys()].every((name) => name === setting) ? [b] : having
 }
 
 function PlanFields(props: {

@@ -64,7 +64,8 @@ export function createEditor(model: Model): Editor {
   createEffect(
     on(scenario, (current) => {
       setProblem(undefined)
-      if (current === undefined) setForm(undefined)
+      const given = header()?.editing?.form
+      if (current === undefined || given !== undefined) setForm(given)
       else load('form', current)
     }),
   )
@@ -76,7 +77,7 @@ export function createEditor(model: Model): Editor {
   return {
     scenario,
     form,
-    figures,
+    figures: () => (model.recording.isAbandoned() ? undefined : figures()),
     isCurrent: () => pending() === 0 && figures()?.of === scenario(),
     problem,
     setProblem,

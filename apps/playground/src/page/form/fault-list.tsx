@@ -124,6 +124,10 @@ function Heading(props: {
     if (endMs === undefined) return `${moment(at)} · ${words.faults.stillLasts}`
     return endMs > at + 0.001 ? `${moment(at)} – ${moment(endMs)}` : moment(at)
   }
+  const isUnmeasured = (): boolean =>
+    props.fault.do !== 'heal' &&
+    editor.scenario()?.load !== undefined &&
+    props.fault.at >= (editor.figures()?.figures.toMs ?? Number.POSITIVE_INFINITY)
   const remove = (): void => {
     props.setOpen(undefined)
     void editor.edit({ do: 'fault', index: props.index })
@@ -137,6 +141,9 @@ function Heading(props: {
       >
         <span>{sentence()}</span>
         <span class="meta">{span()}</span>
+        <Show when={isUnmeasured()}>
+          <span class="meta">{words.faults.afterLoad}</span>
+        </Show>
       </button>
       <IconButton label={words.faults.remove(sentence())} onClick={remove}>
         <X size={14} />

@@ -1,7 +1,7 @@
 import type { Setting, SettingValue } from '@lockstep/sim'
 import { createEffect, For, type JSX, Match, Show, Switch } from 'solid-js'
 import type { Editor } from '../form/editor.ts'
-import { labelOf, scaled, unitOf, words } from './words.ts'
+import { choiceText, labelOf, scaled, unitOf, words } from './words.ts'
 
 interface NumberProps {
   editor: Editor
@@ -163,7 +163,7 @@ function TypedField(props: { editor: Editor; setting: Setting }): JSX.Element {
   /** An optional setting that was given can be taken back, or it would stay for ever. */
   const choices = (): (readonly [string, string])[] => [
     ...(props.setting.isOptional === true ? [['', words.unset] as const] : []),
-    ...(props.setting.choices ?? []).map((one) => [String(one), String(one)] as const),
+    ...(props.setting.choices ?? []).map((one) => [String(one), choiceText(one)] as const),
   ]
   return (
     <Switch>

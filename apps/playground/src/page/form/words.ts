@@ -27,6 +27,16 @@ export function systemName({ name, system, title }: LabCard): string {
   return translate(system, `${system === title ? 'lab' : 'system'}.${name}`)
 }
 
+export function noteOf({ name, note = '' }: LabCard): string {
+  return translate(note, `note.${name}`)
+}
+
+/** A choice keeps the word by which `--set` and a variation name it. */
+export function choiceText(value: string | number): string {
+  const translated = translate(String(value), `choice.${value}`)
+  return translated === String(value) ? translated : `${translated}（${value}）`
+}
+
 /** How the form shows a number: times in milliseconds, and shares in percent. */
 export function unitOf(setting: Pick<Setting, 'name' | 'max' | 'isInteger'>): {
   readonly symbol: string
@@ -65,6 +75,7 @@ export function metricLabel(path: string): string {
   const own: Readonly<Record<string, string>> = {
     answersPerSecond: figures.answersPerSecond,
     'longestOutage.ms': `${figures.longestOutage}, ${texts.ms}`,
+    lateAnswers: figures.late,
     leaderChanges: figures.leaderChanges,
     'messages.perOperation': figures.messages,
     'syncs.perOperation': figures.syncs,

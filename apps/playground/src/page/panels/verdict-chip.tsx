@@ -18,7 +18,7 @@ export function VerdictChip(): JSX.Element {
     if (onPurpose()) return texts.verdict.brokenOnPurpose
     if (current !== undefined) return texts.verdict[current]
     const idle = model.run() === undefined && model.traced() === undefined
-    return idle ? texts.verdict.none : texts.verdict.running
+    return idle || model.recording.isAbandoned() ? texts.verdict.none : texts.verdict.running
   }
   return (
     <button

@@ -7,6 +7,7 @@ import type {
   RunVocabulary,
   SummaryChange,
 } from '../../session/protocol.ts'
+import type { Editing } from '../../session/experiment-protocol.ts'
 import { Changes, ChangesByKey } from './changes.ts'
 import { ClientOperations } from './client-operations.ts'
 import { Flights } from './flights.ts'
@@ -32,6 +33,7 @@ export interface RunHeader {
   readonly speech?: RunVocabulary
   /** Why this scenario cannot run live, although its lab can. */
   readonly notLive?: string
+  readonly editing?: Editing
 }
 
 /**

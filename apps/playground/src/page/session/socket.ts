@@ -29,7 +29,9 @@ export const connectSocket: Connect = (listener) => {
       })
     },
     close() {
-      socket.close()
+      // A browser logs an error for a socket that is closed while it connects.
+      if (socket.readyState !== WebSocket.CONNECTING) socket.close()
+      else socket.addEventListener('open', () => socket.close())
     },
   }
 }

@@ -83,7 +83,7 @@ export const commonSentencesZh: Sentences = {
   'link-held': '从 {@node} 到 {@peer} 的消息开始被扣留',
   'link-released': '从 {@node} 到 {@peer} 被扣留的消息得到放行',
   'site-name': '机房 {site}',
-  'role-name': '@{role}',
+  'role-name': '当前的 {role}',
 
   // The clients of every lab.
   'client-name': '客户端 {number}',

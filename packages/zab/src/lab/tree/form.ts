@@ -6,6 +6,7 @@ import type { TreeLabConfig, TreeLabOp, TreeLabValue } from './work.ts'
 /** The new experiment of ZooKeeper. Clients create the znodes, then set them and read from their own servers. */
 export const form: Form<TreeLabConfig, TreeLabOp, TreeLabValue> = {
   name: 'ZooKeeper',
+  note: "In ZooKeeper a get reads from the client's own server, so it may be stale.",
   blank: { config: blankConfig },
   settings: [...ensembleSettings, { name: 'sessionTimeoutMs', label: 'Session timeout' }],
   load: {

@@ -6,6 +6,7 @@ export const translations: Sentences = {
   ...marks,
   'lab.lock': '分布式锁',
   'system.lock': '分布式锁',
+  'note.lock': '每个客户端只访问一个应用，不做故障转移。',
   'setting.nodes': '应用数',
   'setting.store': '锁的存储',
   'setting.masters': 'Redis 主节点（2 个起为 RedLock）',

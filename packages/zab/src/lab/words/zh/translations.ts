@@ -6,6 +6,7 @@ export const translations: Sentences = {
   ...marks,
   'lab.zab': 'ZAB：原子广播',
   'system.zab': 'ZAB',
+  'note.zab': 'ZAB 的 get 也要经过广播，因此开销与写入相同。',
   'setting.observers': '其中的 Observer',
   'setting.syncLimitMs': '同步时限（syncLimit）',
   'setting.tickMs': '心跳周期（tickTime）',

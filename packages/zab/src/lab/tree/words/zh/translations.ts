@@ -6,6 +6,7 @@ export const translations: Sentences = {
   ...ofZab,
   'lab.zk': 'ZooKeeper',
   'system.zk': 'ZooKeeper',
+  'note.zk': 'ZooKeeper 的 get 读取客户端所连服务器的数据，因此可能读到旧值。',
   'setting.observers': '其中的 Observer',
   'setting.syncLimitMs': '同步时限（syncLimit）',
   'setting.tickMs': '心跳周期（tickTime）',

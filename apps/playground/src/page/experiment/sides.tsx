@@ -1,0 +1,110 @@
+/** The one or two experiments on the screen, and how they differ. */
+import type { Scenario, Setting } from '@lockstep/sim'
+import { For, type JSX, Show } from 'solid-js'
+import { canonical } from '../app/canonical.ts'
+import { useApp } from '../app/context.ts'
+import type { Model } from '../app/model.ts'
+import type { Editor } from '../form/editor.ts'
+import { labelOf, noteOf, systemName, valueText, words } from '../form/words.ts'
+import type { Comparison } from './comparison.ts'
+
+export interface Side {
+  /** A or B, with the lab's name where the labs differ. Alone, just that name. */
+  readonly title: string
+  readonly scenario: Scenario
+  readonly settings: readonly Setting[]
+}
+
+/** The current experiment, after the kept one if there is one. `undefined` while one of them is not known yet. */
+export function sidesOf(
+  model: Model,
+  editor: Editor,
+  comparison: Comparison,
+): readonly Side[] | undefined {
+  const [scenario, form] = [editor.scenario(), editor.form()]
+  const [kept, measured] = [comparison.scenario(), comparison.measured()]
+  if (scenario === undefined || form === undefined) return undefined
+  const current = { title: labName(model, scenario.lab), scenario, settings: form.settings }
+  if (kept === undefined) return [current]
+  if (measured === undefined) return undefined
+  const titled = (letter: string, lab: string): string =>
+    kept.lab === scenario.lab ? letter : `${letter}: ${labName(model, lab)}`
+  return [
+    { title: titled('A', kept.lab), scenario: kept, settings: measured.settings },
+    { ...current, title: titled('B', scenario.lab) },
+  ]
+}
+
+export function labName(model: Model, name: string): string {
+  const lab = model.catalogue()?.labs.find((one) => one.name === name)
+  return lab === undefined ? name : systemName(lab)
+}
+
+/** Every way in which two experiments differ, so that no comparison is unfair unnoticed. */
+export function Differences(props: { sides: readonly Side[] | undefined }): JSX.Element {
+  const { model } = useApp()
+  const lines = (): readonly string[] => {
+    const [a, b] = props.sides ?? []
+    if (a === undefined || b === undefined) return []
+    const [one, other] = [a, b].map(({ scenario }) => labName(model, scenario.lab))
+    const all = [...(one === other ? [] : [`${one} → ${other}`]), ...differencesOf(a, b).values()]
+    if (all.length === 0) return [words.compare.same]
+    const own = (side: Side, rival: Side): string => {
+      const settings = side.settings.filter(
+        (setting) => isOwn(setting, side, rival) && isNotable(setting, side),
+      )
+      const texts = settings.map(
+        (setting) => `${labelOf(setting, side.scenario)} ${valueText(setting, setting.value)}`,
+      )
+      const lab = model.catalogue()?.labs.find(({ name }) => name === side.scenario.lab)
+      return `${words.compare.only(labName(model, side.scenario.lab), texts)} ${lab ? noteOf(lab) : ''}`
+    }
+    return [
+      `${words.compare.differences} ${all.join('; ')}`,
+      ...(one === other ? [] : [own(a, b), own(b, a)]),
+    ]
+  }
+  return (
+    <Show when={lines().length > 0}>
+      <div class="differences" data-testid="differences">
+        <For each={lines()}>{(line, index) => <p classList={{ meta: index() > 0 }}>{line}</p>}</For>
+      </div>
+    </Show>
+  )
+}
+
+/** The differences in what both experiments have, by the name of the setting or of the scenario's part. */
+export function differencesOf(a: Side, b: Side): ReadonlyMap<string, string> {
+  const shared = (side: Side, rival: Side): Map<string, Setting> =>
+    new Map(
+      side.settings.flatMap((one) =>
+        one.section === 'faults' || isOwn(one, side, rival) ? [] : [[one.name, one]],
+      ),
+    )
+  const [ofA, ofB] = [shared(a, b), shared(b, a)]
+  const settings = [...new Map([...ofA, ...ofB])].flatMap(([name, setting]) => {
+    const [one, other] = [ofA.get(name), ofB.get(name)]
+    if (one?.value === other?.value) return []
+    const label = labelOf(setting, other === undefined ? a.scenario : b.scenario)
+    const [from, to] = [one, other].map((side) => (side ? valueText(side, side.value) : '–'))
+    return [[name, `${label} ${from} → ${to}`] as const]
+  })
+  const parts = (['faults', 'flaws', 'sites', 'work', 'hand'] as const).filter((part) => {
+    const [one, other] = [a, b].map(({ scenario }) =>
+      canonical(part === 'work' ? (scenario.work.script ?? []) : (scenario[part] ?? [])),
+    )
+    return one !== other
+  })
+  return new Map([...settings, ...parts.map((part) => [part, words.compare.parts[part]] as const)])
+}
+
+/** Whether a setting belongs to one lab's protocol. Two labs may give the same name to rare settings that differ. */
+function isOwn({ name, section }: Setting, side: Side, rival: Side): boolean {
+  if (side.scenario.lab === rival.scenario.lab || name.includes('.')) return false
+  return section === 'more' || !rival.settings.some((one) => one.name === name)
+}
+
+/** A lab's main settings, and the others that the scenario gives. */
+function isNotable({ name, section }: Setting, { scenario }: Side): boolean {
+  return section !== 'more' || name in (scenario.config ?? {})
+}
