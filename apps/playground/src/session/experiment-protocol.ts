@@ -76,7 +76,7 @@ export interface FiguresCard {
   readonly faults: readonly FaultOutcome[]
 }
 
-export interface FaultOutcome {
+interface FaultOutcome {
   /** Its position in `FormCard.faults`. */
   readonly index: number
   /** What happened, with the participant that had the role. */

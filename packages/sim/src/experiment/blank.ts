@@ -5,7 +5,7 @@ import { isProfile } from '../write-out.ts'
 import { withoutAbsentees } from './placement.ts'
 
 /** The load of a new experiment. It begins when the first election is over, also across sites. */
-export const commonLoad: Load = { clients: 4, fromMs: 2_000, thinkMs: 50 }
+const commonLoad: Load = { clients: 4, fromMs: 2_000, thinkMs: 50 }
 
 /** A lab's new experiment: one data centre with fast disks, a light load, and no fault. */
 export function blankScenario<Config, Op, Value>(
