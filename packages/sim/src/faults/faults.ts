@@ -127,7 +127,9 @@ export class Faults {
     logged.effects = injections.flatMap(({ effects }) => effects)
     this.#active = this.#active.filter((one) => one.logged.record.end === undefined)
     this.#active.push({ logged, injections })
-    if (undoOf(injections) !== undefined)
+    // A fault that hits no link yet may hit those of a node that joins.
+    const mayHitLinks = isLinkFault(fault) && fault.do !== 'mend' && fault.do !== 'release'
+    if (mayHitLinks || undoOf(injections) !== undefined)
       this.#undoLater(fault, () => this.#end({ logged, injections }))
   }
 
