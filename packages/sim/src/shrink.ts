@@ -244,10 +244,15 @@ class Shrinker<Config, Op, Value> {
     let best = scenario
     for (const field of ['healMs', 'quietMs'] as const) {
       for (;;) {
-        const times = [scheduleEndMs(best.schedule ?? []), ...best.faults.map(({ at }) => at)]
+        const times = [
+          scheduleEndMs(best.schedule ?? []),
+          best.load?.fromMs ?? 0,
+          ...best.faults.map(({ at }) => at),
+        ]
         const latest = field === 'healMs' ? Math.max(...times) : 0
         const half = Math.ceil((best[field] + latest) / 2)
-        if (half === best[field]) break
+        // A lasting fault may lie after the heal, where the run must still reach it.
+        if (half >= best[field] || best.faults.some(({ at }) => at >= best.healMs)) break
         const shorter = await this.keepIf({ ...best, [field]: half }, best)
         if (shorter === best) break
         best = shorter

@@ -1,4 +1,4 @@
-import { run } from '@lockstep/sim'
+import { run, shrink } from '@lockstep/sim'
 import { describe, expect, test } from 'vitest'
 import { exact, lab, latenciesOf, reads, rowsOf, runOf } from './exact.ts'
 
@@ -106,3 +106,25 @@ test.each([
 ])('what cannot happen is refused: %j', async (change, path) => {
   await expect(runOf(change)).rejects.toMatchObject({ path })
 })
+
+test.each([100, 1500])(
+  'a failure under a load shrinks, with a lasting fault at %d ms',
+  async (at) => {
+    const violated = { is: 'violated', by: 'never', text: 'No.' }
+    const needsFault = {
+      ...lab,
+      demands: [
+        { judge: (_, { faults: all }) => (all.length > 0 ? violated : { is: 'holds', text: '' }) },
+      ],
+    }
+    const scenario = {
+      ...exact,
+      load: { clients: 1, fromMs: 800, thinkMs: 50 },
+      faults: [{ do: 'pause', node: 'n1', at, for: 10, lasts: true }],
+      finalReadsMs: [2000],
+    }
+    const small = await shrink(needsFault, scenario)
+    expect(small.scenario.healMs).toBeLessThanOrEqual(1000)
+    expect((await run(needsFault, small.scenario)).verdict.by).toBe('never')
+  },
+)

@@ -4,11 +4,12 @@ import { canonical } from '../app/canonical.ts'
 /** The fields whose settings the user changes one by one. */
 const groups = ['config', 'net', 'disk', 'clocks'] as const
 
-/** Faults and operations name nodes, so an edit of one field means the same in two runs only if they share these. */
+/** Faults and operations name nodes, and final reads follow the heal. So an edit of one field means the same in two runs only if they share these. */
 const dependencies: ReadonlyMap<string, readonly string[]> = new Map([
   ['nodes', ['faults', 'work']],
   ['faults', ['nodes']],
   ['hand', ['nodes']],
+  ['finalReadsMs', ['healMs']],
 ])
 
 /**
