@@ -1,8 +1,8 @@
 import { CommandHistory, type CommandResult } from '@lockstep/patterns/behavioral/command'
-import { type Milliseconds, unreachable } from '@lockstep/process'
+import { type Fault, type Milliseconds, unreachable } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
 import { type Lab, type Participant, type Scenario, type Turn, writeOut } from '@lockstep/sim'
-import { checkEdit, withOperation } from '@lockstep/sim/internal'
+import { checkEdit, namesIn, withOperation } from '@lockstep/sim/internal'
 import { edited, refuseEdit } from './edits.ts'
 import type { Edit, Editing } from './experiment-protocol.ts'
 import { figuresCard, formCard } from './experiment-cards.ts'
@@ -59,6 +59,7 @@ export class SimulatedRun implements Run {
       case 'edit':
         return this.#edit(request, this.#checked(request.edit))
       case 'fault': {
+        this.#checkParticipants(request.fault)
         const fault = { ...request.fault, at: justAfter(request.at), lasts: true }
         return this.#edit(request, this.#checked({ do: 'fault', fault }))
       }
@@ -175,6 +176,20 @@ export class SimulatedRun implements Run {
 
   get #participants(): readonly Participant[] {
     return this.#lab.processes(writeOut(this.#lab, this.#scenario))
+  }
+
+  /** Refuses a fault of a participant that the run does not have. `checkEdit` checks roles and sites. */
+  #checkParticipants(fault: Fault): void {
+    if (fault.do === 'add') return
+    const { faults } = writeOut(this.#lab, this.#scenario)
+    const added = faults.flatMap((one) => (one.do === 'add' ? [one.node] : []))
+    const ids = [...new Set([...this.#participants.map(({ id }) => id), ...added])]
+    const unknown = namesIn(fault).find((id) => !/^(?:@|site:)/.test(id) && !ids.includes(id))
+    if (unknown === undefined) return
+    throw refusal('unknown-node.participant', 'There is no participant {id}; there are {ids}.', {
+      id: unknown,
+      ids,
+    })
   }
 }
 

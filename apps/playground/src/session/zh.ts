@@ -71,6 +71,7 @@ export const sessionZh: Sentences = {
   overtaken: '这个请求已被更新的请求取代。',
   'no-step': '这次运行没有第 {row} 行。',
   'no-message': '第 {row} 行没有消息。',
+  'unknown-node.participant': '没有参与者 {id}；现有 {ids}。',
   'too-long':
     '这次运行超过了 {n} 个事件，已被停止。请把它缩短：减少操作，或者缩短持续时间（healMs）。',
   'nothing-open.traced': '调用实验不能修改。请先打开一个模拟实验。',

@@ -50,8 +50,5 @@ test('a fault of a link to a node that is not there is refused', async () => {
   if (lab === undefined) throw new Error('there is no lab')
   await page.run({ type: 'open', scenario: lab.scenario })
   const fault = { do: 'cut', from: 'n1', to: 'n9' } as const
-  expect(await page.run({ type: 'fault', at: 0, fault })).toMatchObject({
-    type: 'refused',
-    text: expect.stringContaining('found "n9"'),
-  })
+  expect(await page.run({ type: 'fault', at: 0, fault })).toMatchObject({ code: 'unknown-node' })
 })
