@@ -41,7 +41,7 @@ describe('bad usage ends with exit code 2, one sentence that says how to mend it
       ['lock', 'x', '--at', 'file:x', '--', 'true'],
       /zookeeper:\/\/HOST/,
     ],
-    ['a bench that does not exist', ['bench', 'nothing'], /sim, check/],
+    ['a bench that does not exist', ['bench', 'nothing'], /sim, scaling, check/],
   ])('%s', async ([, args, says]) => {
     const { code, stdout, stderr } = await lockstep(args)
     expect(stderr).toMatch(says)

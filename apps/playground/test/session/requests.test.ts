@@ -71,7 +71,24 @@ const valid: fc.Arbitrary<unknown> = fc.oneof(
     lab: fc.constant('raft'),
     flaw: fc.constant('commit-older-term'),
   }),
-  fc.record({ type: fc.constant('stop-search'), request }),
+  fc.record({ type: fc.constantFrom('stop-search', 'form', 'figures'), request }),
+  fc.record({ type: fc.constant('new'), request, lab: fc.constant('raft') }),
+  fc.record({
+    type: fc.constant('edit'),
+    request,
+    edit: fc.record({ do: fc.constant('set'), values: fc.constant({ nodes: 5 }) }),
+  }),
+  fc.record({
+    type: fc.constant('measure'),
+    request,
+    slot: fc.constantFrom('compare', 'vary'),
+    scenario: fc.constant({ seed: 1 }),
+  }),
+  fc.record({
+    type: fc.constant('stop-measure'),
+    request,
+    slot: fc.constantFrom('compare', 'vary'),
+  }),
   fc.record({ type: fc.constant('find'), request, query: fc.string() }),
   fc.record({ type: fc.constant('sweep'), request, scenarios: fc.constant([{ seed: 1 }]) }),
   fc.record({ type: fc.constant('tell'), request, row: fc.nat() }),
@@ -80,6 +97,12 @@ const valid: fc.Arbitrary<unknown> = fc.oneof(
 )
 
 const types = {
+  new: true,
+  edit: true,
+  form: true,
+  figures: true,
+  measure: true,
+  'stop-measure': true,
   find: true,
   sweep: true,
   words: true,
@@ -107,7 +130,7 @@ describe('a request', () => {
         expect(read).toEqual(sent)
         if ('type' in read) seen.add(read.type)
       }),
-      { numRuns: 500 },
+      { numRuns: 2000 },
     )
     expectTypeOf<keyof typeof types>().toEqualTypeOf<ToSession['type']>()
     expect([...seen].toSorted()).toEqual(Object.keys(types).toSorted())
