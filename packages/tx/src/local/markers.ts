@@ -4,7 +4,7 @@ import type { BranchEnd } from '../core/resource.ts'
 import { readStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
 import { withReserveConnection } from './transactions-of.ts'
-import { createTable, type SqlDatabase, type Statement } from './port.ts'
+import { createTable, type SqlDatabase, type Statement, unlessExistsInAnyIndex } from './port.ts'
 
 /** `open`: the branch has committed in this database, and its transaction has not ended. */
 type Marker = Exclude<BranchEnd, 'unknown'>
@@ -103,7 +103,7 @@ export class Markers {
   async #lockOrInsert(run: Statement, branch: string, marker: Marker): Promise<BranchEnd> {
     const { dialect } = this.#database
     const insert = `insert into ${this.#table} (branch, state, changed) values (?, ?, ${dialect.now})`
-    await run(`${insert} ${dialect.unlessExists('branch')}`, [branch, marker])
+    await run(`${insert} ${unlessExistsInAnyIndex(this.#database, 'branch')}`, [branch, marker])
     return await this.lock(run, branch)
   }
 

@@ -79,3 +79,12 @@ export function createTable(
 export async function createIn(database: SqlDatabase<unknown>, sql: string): Promise<void> {
   await (database.create?.(sql) ?? database.transaction(createMs, (_, run) => run(sql)))
 }
+
+/**
+ * `unlessExists` for a table whose other unique indexes all contain the key. PostgreSQL handles a race only
+ * in the indexes that the clause names: in any other one, two inserts of one key can deadlock.
+ */
+export function unlessExistsInAnyIndex(database: SqlDatabase<unknown>, key: string): string {
+  if (database.builtOn?.dialect === 'postgres') return 'on conflict do nothing'
+  return database.dialect.unlessExists(key)
+}

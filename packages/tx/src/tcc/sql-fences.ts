@@ -11,7 +11,12 @@ import {
   type SessionIn,
   transactionsOf,
 } from '../local/transactions-of.ts'
-import { createTable, type SqlDatabase, type Statement } from '../local/port.ts'
+import {
+  createTable,
+  type SqlDatabase,
+  type Statement,
+  unlessExistsInAnyIndex,
+} from '../local/port.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { Fence, FenceChange, Fences } from './fence.ts'
 import { headLength, sagaKeyOf } from './saga-keys.ts'
@@ -146,7 +151,7 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
   async #lock(branch: string, run: Statement): Promise<Fence> {
     const { dialect } = this.#database
     const row = `values (?, '${emptyFence.state}', '[]', ${dialect.now})`
-    const unlessExists = dialect.unlessExists('branch')
+    const unlessExists = unlessExistsInAnyIndex(this.#database, 'branch')
     await run(`insert into lockstep_fence (branch, state, calls, changed) ${row} ${unlessExists}`, [
       branch,
     ])

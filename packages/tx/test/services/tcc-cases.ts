@@ -36,9 +36,12 @@ export function tccHolds(kind: BankKind, server: () => RunningServer): void {
 
   test('trap: cancels without a try that come at the same time do not deadlock', async () => {
     const { east } = tccResourcesOf(banks)
-    const ids = Array.from({ length: 12 }, (_, at) => `empty ${at % 6}`)
-    const ends = await Promise.all(ids.map((id) => east.finish({ id, evidence: '' }, 'rollback')))
-    expect(ends).toEqual(ids.map(() => 'rolled-back'))
+    // Two inserts seldom meet between the table's two unique indexes, so this takes many rounds.
+    for (let round = 0; round < 150; round++) {
+      const ids = Array.from({ length: 12 }, (_, at) => `empty ${round} ${Math.floor(at / 6)}`)
+      const ends = await Promise.all(ids.map((id) => east.finish({ id, evidence: '' }, 'rollback')))
+      expect(ends).toEqual(ids.map(() => 'rolled-back'))
+    }
   })
 
   test('a program that vanishes between any two statements leaves all or nothing', () =>
