@@ -7,13 +7,11 @@ import { useApp } from '../app/context.ts'
 import { labOf } from '../app/lab.ts'
 import { runTitle } from '../app/scenarios.ts'
 import { PlayerBar } from '../lesson/player-bar.tsx'
-import { LanguageSwitch } from '../panels/language-switch.tsx'
+import { BarActions } from '../panels/bar-actions.tsx'
 import { Notices } from '../panels/notices.tsx'
-import { ShareMenu } from '../panels/share-menu.tsx'
 import { Brand } from '../parts/brand.tsx'
 import { IconButton } from '../parts/icon-button.tsx'
 import { Link } from '../parts/link.tsx'
-import { PageButtons } from '../parts/page-buttons.tsx'
 import { StepCaption } from '../pictures/step-caption.tsx'
 import { texts } from '../texts.ts'
 import { createEditor, type Editor } from '../form/editor.ts'
@@ -58,7 +56,7 @@ export function Experiment(): JSX.Element {
 }
 
 function Bar(): JSX.Element {
-  const { model, view } = useApp()
+  const { model } = useApp()
   return (
     <header class="lesson-bar">
       <Brand />
@@ -82,20 +80,7 @@ function Bar(): JSX.Element {
           <Redo2 size={16} />
         </IconButton>
       </div>
-      <button
-        type="button"
-        class="button"
-        data-testid="to-workbench"
-        title={texts.lesson.workbenchHint}
-        onClick={() => view.setScreen('workbench')}
-      >
-        {texts.lesson.workbench}
-      </button>
-      <LanguageSwitch />
-      <div class="row tight">
-        <ShareMenu />
-        <PageButtons />
-      </div>
+      <BarActions />
     </header>
   )
 }

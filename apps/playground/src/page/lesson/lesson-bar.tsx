@@ -6,9 +6,7 @@ import { runTitle } from '../app/scenarios.ts'
 import { Search } from '../home/search.tsx'
 import { Link } from '../parts/link.tsx'
 import { LiveSwitch } from '../panels/live-switch.tsx'
-import { LanguageSwitch } from '../panels/language-switch.tsx'
-import { ShareMenu } from '../panels/share-menu.tsx'
-import { PageButtons } from '../parts/page-buttons.tsx'
+import { BarActions } from '../panels/bar-actions.tsx'
 import { texts } from '../texts.ts'
 import { Brand } from '../parts/brand.tsx'
 
@@ -39,20 +37,7 @@ export function LessonBar(): JSX.Element {
           {texts.compare.title}
         </button>
       </Show>
-      <button
-        type="button"
-        class="button"
-        data-testid="to-workbench"
-        title={texts.lesson.workbenchHint}
-        onClick={() => view.setScreen('workbench')}
-      >
-        {texts.lesson.workbench}
-      </button>
-      <LanguageSwitch />
-      <div class="row tight">
-        <ShareMenu />
-        <PageButtons />
-      </div>
+      <BarActions />
     </header>
   )
 }
