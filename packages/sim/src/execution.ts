@@ -1,3 +1,4 @@
+// Over 450 lines: stepping, judging and inspecting a run share its private state.
 import {
   type History,
   type HistoryEvent,

@@ -33,7 +33,7 @@ export function csvOf(records: readonly Readonly<Record<string, Cell>>[]): strin
 
 function quoted(cell: Cell): string {
   if (typeof cell !== 'string') return String(cell ?? '')
-  // A spreadsheet would run a text that looks like a formula.
+  // Prevents CSV injection: a spreadsheet evaluates a cell that starts like a formula.
   const text = /^[=+\-@\t\r]/.test(cell) ? `'${cell}` : cell
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }

@@ -136,7 +136,7 @@ export function drawCaption(
   context.fillText(shown, x + width / 2, y + height / 2, taken)
 }
 
-/** As much of a text as fits in the context's font. */
+/** Truncates a string to the given width in the context's font. */
 function elided(context: CanvasRenderingContext2D, text: string, room: number): string {
   const isFitting = (one: string): boolean => context.measureText(one).width <= room
   if (isFitting(text)) return text
