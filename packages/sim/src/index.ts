@@ -24,7 +24,15 @@ export {
 export type { Outage } from './figures/outage.ts'
 export type { OperationFigures } from './figures/samples.ts'
 export type { LoadRecord } from './clients.ts'
-export type { Form, LoadTurn, SettingDeclaration, SettingValue } from './lab/form.ts'
+export type {
+  Conflict,
+  Failure,
+  Form,
+  LoadTurn,
+  SettingDeclaration,
+  SettingValue,
+} from './lab/form.ts'
+export type { GroupOutline, RequestSpan } from './lab/group.ts'
 export { unknownTargets } from './guide-targets.ts'
 export { Hash } from './hash.ts'
 export { brokenContext } from './kit/broken-context.ts'

@@ -1,4 +1,4 @@
-import type { NodeId } from '@lockstep/process'
+import type { Fact, NodeId } from '@lockstep/process'
 import type { Scenario } from '../scenario.ts'
 
 /** The value of a setting. `null` leaves an optional one out. */
@@ -25,6 +25,28 @@ export interface SettingDeclaration<Config = object> {
   maxOf?(nodes: number): number
   /** Whether it has an effect under these settings. Otherwise it is hidden, and cannot be set. */
   applies?(config: Config): boolean
+  /** Whether it chooses a part of the design. The form then shows its choices as buttons, before all else. */
+  readonly isPart?: boolean
+}
+
+/** A setting whose value means nothing beside the others. */
+export interface Conflict {
+  readonly setting: string
+  /** The value that it takes when the user changes another setting, and so causes the conflict. */
+  readonly fallback: SettingValue
+  /** A fact with its English `text`. */
+  readonly why: Fact
+}
+
+/** A named thing that goes wrong: a button of the form, and a column of the table of designs. */
+export interface Failure<Config = object, Op = unknown> {
+  readonly name: string
+  /** A few English words, which `failure.NAME` translates. */
+  readonly label: string
+  /** Its faults for this scenario's design and seed; `undefined` if the design has nothing that it could hit. */
+  faults(
+    scenario: Scenario<Config, Op> & { readonly config: Config },
+  ): Scenario['faults'] | undefined
 }
 
 /** The inputs for drawing one operation of a load. */
@@ -48,6 +70,11 @@ export interface Form<Config = object, Op = unknown, Value = unknown> {
   /** How the new experiment differs from the common one. */
   readonly blank?: Partial<Scenario<Config, Op>>
   readonly settings?: readonly SettingDeclaration<Config>[]
+  /** The first conflict among the parts of a design. A scenario that has one does not run. */
+  conflictIn?(config: Config): Conflict | undefined
+  readonly failures?: readonly Failure<Config, Op>[]
+  /** How the runs of a search or of the table of designs differ from the new experiment, so that they are short. */
+  readonly short?: Partial<Scenario<Config, Op>>
   /** A load that is plainer than the swarm's workload. By default the lab's `generate` and `knobs` serve. */
   readonly load?: {
     /** Its parameters, with their defaults. */

@@ -24,6 +24,7 @@ import type {
 import type { Experiment } from './experiment.ts'
 import type { Exploring } from './exploring.ts'
 import type { Form } from './form.ts'
+import type { GroupOutline } from './group.ts'
 import type { InvariantViolation } from './invariant-violation.ts'
 import type { LiveSupport } from './live.ts'
 import type { Participant, PlannedOperation } from './participant.ts'
@@ -158,6 +159,8 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   finalReads(work: readonly Op[]): readonly Op[]
   /** All participants: nodes, auxiliary services and clients. This is the only source of their names. */
   processes(scenario: ResolvedScenario<Config, Op>): readonly Participant<Op>[]
+  /** The groups of servers, in a lab that composes several systems. */
+  groups?(scenario: ResolvedScenario<Config, Op>): readonly GroupOutline[]
   /** Runs the operations of one client, and returns when all of them ended. */
   client(context: ClientSeat<Config, Op, Value>): Promise<void>
   /** Role names that faults can aim at, as in `@leader`. */

@@ -1,5 +1,6 @@
 import type { Fact, Message, NodeId, TraceEvent } from '@lockstep/process'
 import type { ResolvedScenario } from '../scenario.ts'
+import type { RequestSpan } from './group.ts'
 import type { Journal } from './journal.ts'
 import type { Measures } from './measures.ts'
 import type { Label, Portrait } from './pictures.ts'
@@ -165,5 +166,9 @@ export interface Views<Op, Value> {
   operation(op: Op, value?: Value): string
   /** The same for any language. A string, such as a command, is shown as it is. */
   reportOperation?(op: Op, value?: Value): Label
+  /** The name under which an operation's spans are reported. */
+  requestOf?(op: Op): string | undefined
+  /** The part of a request that ends with this event. */
+  requestSpan?(event: TraceEvent): RequestSpan | undefined
   readonly console: ConsoleViews<Op>
 }
