@@ -50,6 +50,8 @@ export {
 } from './kit/checkers/counter.ts'
 export { answersAfterHeal, answersDespiteFaults, messageBudget } from './kit/checkers/demands.ts'
 export { agreement, uniqueAnswers } from './kit/checkers/values.ts'
+export { composeLab, type Composition } from './kit/compose/compose-lab.ts'
+export type { Group } from './kit/compose/group.ts'
 export { consoleWords, plainWord } from './kit/console-words.ts'
 export {
   defineLab,
