@@ -336,7 +336,12 @@ export class Execution<Config, Op, Value> {
     return new Faults(world, {
       ...(sites && { sites }),
       changeMembers: (change, id) => this.#members()?.change(change, id),
-      roleOf: (role) => lab.role(role, viewsOf(world)),
+      briefRoles: lab.briefRoles,
+      roleOf: (role) =>
+        lab.role(
+          role,
+          viewsOf(world, lab.briefRoles?.includes(role) ? this.#clients.nodes : undefined),
+        ),
       forged: (name, from, to) =>
         lab.strangers?.find((one) => one.name === name)?.message(from, to),
       foreign: this.#foreignDisks,
@@ -490,6 +495,7 @@ function isForeignDisk(fault: TimedFault): boolean {
   return fault.do === 'swap-disk' && fault.from === undefined
 }
 
-function viewsOf({ processes }: SimWorld): ReadonlyMap<NodeId, unknown> {
-  return new Map(Array.from(processes, ([id, process]) => [id, process.view()]))
+function viewsOf({ processes }: SimWorld, only?: readonly NodeId[]): ReadonlyMap<NodeId, unknown> {
+  const asked = [...processes].filter(([id]) => only?.includes(id) ?? true)
+  return new Map(asked.map(([id, process]) => [id, process.view()]))
 }

@@ -94,7 +94,7 @@ function operationsOf<Config, Op, Value>(
   if (own !== undefined) {
     return Array.from({ length: count }, (_, index) => {
       const node = nodes[(index % load.clients) % nodes.length] ?? ''
-      return own.operation({ index, node, mix, draw })
+      return own.operation({ index, node, mix, draw }, config)
     })
   }
   const { clients } = load

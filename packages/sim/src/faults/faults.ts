@@ -23,12 +23,14 @@ import {
 import { LinkFaults } from './links.ts'
 import { FaultLog, type LoggedFault } from './log.ts'
 import { ParticipantFaults } from './participants.ts'
-import { Targets } from './targets.ts'
+import { namesIn, Targets } from './targets.ts'
 
 /** The lab-specific inputs of fault injection. */
 export interface FaultHooks {
   /** Finds the participant that has a role now; `undefined` when none has. */
   readonly roleOf: (role: string) => NodeId | undefined
+  /** The roles for whose holder a fault waits. */
+  readonly briefRoles?: readonly string[] | undefined
   readonly sites?: Sites
   /** The forged message of the named outsider, if the lab defines one. */
   readonly forged?: (stranger: string, from: NodeId, to: NodeId) => Message | undefined
@@ -42,6 +44,8 @@ export interface FaultHooks {
     id: NodeId,
   ) => Promise<Label | undefined> | undefined
 }
+
+const roleWaitMs = 500
 
 /** A fault in force, with what it has done. One that hit links can come to hit more. */
 interface ActiveFault {
@@ -86,7 +90,7 @@ export class Faults {
   /** Plans faults at their times. If other events have the same time, the faults come first. */
   plan(faults: readonly TimedFault[]): void {
     for (const [index, fault] of faults.entries()) {
-      this.#world.at(microseconds(fault.at), () => this.log.after(() => this.#inject(index, fault)))
+      this.#world.at(microseconds(fault.at), () => this.#injectOnceHeld(index, fault))
     }
   }
 
@@ -112,6 +116,23 @@ export class Faults {
       logged.effects = [...logged.effects, ...more.flatMap(({ effects }) => effects)]
     }
     this.#known = new Set(this.#world.topology.links())
+  }
+
+  /** Injects a fault when its brief roles have holders. A heal ends the wait, and the fault then hits nobody. */
+  #injectOnceHeld(index: number, fault: TimedFault): void {
+    const { briefRoles = [], roleOf } = this.#hooks
+    const awaited = briefRoles.filter((role) => namesIn(fault).includes(`@${role}`))
+    const kind = fault.lasts === true ? 'lasting' : 'any'
+    const heals = this.#heals[kind]
+    const attempt = (leftMs: number): void => {
+      if (heals !== this.#heals[kind]) {
+        this.log.after(() => void this.log.begin(index, fault, false))
+        this.#skip(kindOf(fault))
+      } else if (leftMs > 0 && awaited.some((role) => roleOf(role) === undefined)) {
+        this.#world.at(this.#world.now + microseconds(1), () => attempt(leftMs - 1))
+      } else this.log.after(() => this.#inject(index, fault))
+    }
+    attempt(roleWaitMs)
   }
 
   #inject(index: number, planned: TimedFault): void {

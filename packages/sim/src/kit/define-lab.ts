@@ -80,6 +80,7 @@ interface OptionalFields<Config, Op, Value>
       | 'knobs'
       | 'finalReads'
       | 'roles'
+      | 'briefRoles'
       | 'role'
       | 'invariants'
       | 'demands'

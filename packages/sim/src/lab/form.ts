@@ -79,7 +79,7 @@ export interface Form<Config = object, Op = unknown, Value = unknown> {
   readonly load?: {
     /** Its parameters, with their defaults. */
     readonly mix: Readonly<Record<string, number>>
-    operation(turn: LoadTurn): Op
+    operation(turn: LoadTurn, config: Config): Op
   }
   /** The name under which the figures count an operation. Its `type` by default. */
   nameOf?(op: Op): string

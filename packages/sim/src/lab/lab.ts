@@ -165,6 +165,11 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   client(context: ClientSeat<Config, Op, Value>): Promise<void>
   /** Role names that faults can aim at, as in `@leader`. */
   readonly roles: readonly string[]
+  /**
+   * Those of the roles that a node has only for moments, such as being between a read and a write. A simulated
+   * fault that aims at one waits up to half a second for a holder. `role` then gets only the nodes' views.
+   */
+  readonly briefRoles?: readonly string[]
   /** Finds the participant that currently has a role, given the views of the running processes. */
   role(name: string, views: ReadonlyMap<NodeId, unknown>): NodeId | undefined
   /**

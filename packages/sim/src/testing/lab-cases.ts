@@ -54,10 +54,12 @@ export function labCases<Config, Op, Value>(
     { name: 'equal seeds give equal runs', run: () => cases.isDeterministic() },
     { name: 'all that is sent and written survives a host', run: () => cases.survivesEncoding() },
     { name: 'a quiet run holds and needs few messages', run: () => cases.isQuiet() },
-    ...lab.roles.map((role) => ({
-      name: `${role} is not deposed without a cause`,
-      run: () => cases.keepsRole(role),
-    })),
+    ...lab.roles
+      .filter((role) => lab.briefRoles?.includes(role) !== true)
+      .map((role) => ({
+        name: `${role} is not deposed without a cause`,
+        run: () => cases.keepsRole(role),
+      })),
     { name: 'the legend explains what is drawn', run: () => cases.hasCompleteLegend() },
     { name: 'every step of every guide has its words', run: async () => mustHaveTexts(lab) },
     { name: 'every language has the same sentences', run: async () => mustBeTranslated(lab) },
