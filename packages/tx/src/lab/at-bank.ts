@@ -3,7 +3,6 @@ import {
   type Message,
   type Milliseconds,
   type NodeId,
-  type Process,
   type RecoveredState,
   unreachable,
 } from '@lockstep/process'
@@ -11,7 +10,7 @@ import type { RowChange } from '../at/row-change.ts'
 import type { AtRules } from '../at/rules.ts'
 import { undoChanges } from '../at/undo.ts'
 import type { BranchEnd } from '../core/resource.ts'
-import type { BankView } from './bank.ts'
+import { type Bank, type BankRow, type BankView, openingBalances } from './bank.ts'
 import { english, reasonOf } from './english.ts'
 import type { BankReply, BankRequest, BranchRequest, Change, Deposit } from './messages.ts'
 import { amountOf, AtLedger, type AtEntry } from './at-ledger.ts'
@@ -26,7 +25,7 @@ export interface AtBankRules extends AtRules {
 }
 
 /** An AT bank: it commits its branch locally at once, and rolls back with the library's undo code. */
-export class AtBank implements Process<Message, AtEntry> {
+export class AtBank implements Bank {
   readonly leavesPromises = true
   readonly #context: Context<Message, AtEntry>
   readonly #idleMs: Milliseconds
@@ -37,6 +36,7 @@ export class AtBank implements Process<Message, AtEntry> {
   readonly #dirty = new Set<string>()
   readonly #others: OtherModes
   readonly #xids: Xids
+  readonly #opening: readonly number[]
   #ledger: AtLedger
 
   constructor(
@@ -44,22 +44,24 @@ export class AtBank implements Process<Message, AtEntry> {
     idleMs: Milliseconds,
     rules: AtBankRules,
     others: OtherModes,
+    balances: readonly number[] = openingBalances,
   ) {
+    this.#opening = balances
     this.#others = others
     this.#context = context
     this.#idleMs = idleMs
     this.#rules = rules
     this.#xids = new Xids(context.incarnation)
-    this.#ledger = new AtLedger(context, [], others)
+    this.#ledger = new AtLedger(context, [], others, balances)
   }
 
   start({ entries }: RecoveredState<AtEntry, unknown>): void {
-    this.#ledger = new AtLedger(this.#context, entries, this.#others)
+    this.#ledger = new AtLedger(this.#context, entries, this.#others, this.#opening)
     this.#xids.recover(entries)
   }
 
   receive(from: NodeId, message: Message): void {
-    void this.#reply(from, message as BankRequest)
+    void this.serve(from, message)
   }
 
   timeout(branch: string): void {
@@ -73,7 +75,7 @@ export class AtBank implements Process<Message, AtEntry> {
       accounts: Array.from(this.#ledger.balances, ([account, balance]) => ({
         balance: Number(balance),
         pending: amountOf([...this.#open.values()].flat().filter(({ key }) => key === account)),
-        lockedBy: this.#rowLockHolders(account)[0] ?? this.#globalLockHolders(account)[0] ?? null,
+        lockedBy: this.#holderOf(account) ?? null,
       })),
       undoLog: [...this.#ledger.undoRecords].flatMap(([branch, changes]) =>
         changes.map((change) => ({ ...change, branch, isDirty: this.#dirty.has(branch) })),
@@ -81,6 +83,19 @@ export class AtBank implements Process<Message, AtEntry> {
       promised: [...this.#ledger.undoRecords.keys()],
       bookings: this.#ledger.bookings.length,
     }
+  }
+
+  rowOf(account: number): BankRow {
+    const key = `${account}`
+    return {
+      balance: Number(this.#ledger.imageOf(key)),
+      reserved: 0,
+      lockedBy: this.#holderOf(key),
+    }
+  }
+
+  endOf(branch: string): BranchEnd {
+    return this.#ledger.endOf(branch) ?? (this.#open.has(branch) ? 'open' : 'rolled-back')
   }
 
   /** Whether this mode keeps the others from changing an account. */
@@ -91,7 +106,8 @@ export class AtBank implements Process<Message, AtEntry> {
     return this.#rowLockHolders(`${account}`).length + globalLocks.length > 0
   }
 
-  async #reply(from: NodeId, request: BankRequest): Promise<void> {
+  async serve(from: NodeId, message: Message): Promise<void> {
+    const request = message as BankRequest
     const { id: re } = request
     const response = await this.#handle(request).catch(
       (error: unknown): BankReply => ({ type: 'Refused', re, ...reasonOf(error) }),
@@ -114,12 +130,12 @@ export class AtBank implements Process<Message, AtEntry> {
           this.#ledger.write({ type: 'kept', branch: request.branch })
           this.#context.mark('committed', { branch: request.branch })
         }
-        return { type: 'Ended', re, end: this.#endOf(request.branch) }
+        return { type: 'Ended', re, end: this.endOf(request.branch) }
       case 'Rollback':
         await this.#undo(request.branch)
-        return { type: 'Ended', re, end: this.#endOf(request.branch) }
+        return { type: 'Ended', re, end: this.endOf(request.branch) }
       case 'EndOf':
-        return this.#xids.status(request, (branch) => this.#endOf(branch))
+        return this.#xids.status(request, (branch) => this.endOf(branch))
       case 'FindPrepared': {
         const branches = [...this.#ledger.undoRecords.keys()]
         return {
@@ -224,9 +240,8 @@ export class AtBank implements Process<Message, AtEntry> {
     this.#context.mark('undone', { branch })
   }
 
-  /** How a branch ended. A branch that the bank does not know was rolled back. */
-  #endOf(branch: string): BranchEnd {
-    return this.#ledger.endOf(branch) ?? (this.#open.has(branch) ? 'open' : 'rolled-back')
+  #holderOf(account: string): string | undefined {
+    return this.#rowLockHolders(account)[0] ?? this.#globalLockHolders(account)[0]
   }
 
   #isRowLocked(account: string): boolean {

@@ -2,7 +2,6 @@ import { type Context, type Message, unreachable } from '@lockstep/process'
 import type { Image, RowChange } from '../at/row-change.ts'
 import type { UndoTransaction } from '../at/undo.ts'
 import { transactionOf } from '../core/transaction-id.ts'
-import { accounts, openingBalance } from './bank.ts'
 import type { Booking } from './messages.ts'
 import type { OtherModes } from './shared-accounts.ts'
 import { AccountHistory } from './account-history.ts'
@@ -31,18 +30,19 @@ export class AtLedger {
   readonly statements: AccountHistory = new AccountHistory('at')
   readonly #context: Context<Message, AtEntry>
   readonly #others: OtherModes
-  readonly #balances = new Map(
-    Array.from({ length: accounts }, (_, index): [string, Image] => [
-      `${index + 1}`,
-      `${openingBalance}`,
-    ]),
-  )
+  readonly #balances: Map<string, Image>
   readonly #undoRecords = new Map<string, readonly RowChange[]>()
   readonly #ends = new Map<string, 'committed' | 'rolled-back'>()
   readonly #bookings: Booking[] = []
   readonly #deposits = new Map<string, number>()
 
-  constructor(context: Context<Message, AtEntry>, saved: readonly AtEntry[], others: OtherModes) {
+  constructor(
+    context: Context<Message, AtEntry>,
+    saved: readonly AtEntry[],
+    others: OtherModes,
+    balances: readonly number[],
+  ) {
+    this.#balances = new Map(balances.map((balance, index) => [`${index + 1}`, `${balance}`]))
     this.#others = others
     this.#context = context
     for (const entry of saved) this.#apply(entry)

@@ -21,6 +21,31 @@ import { Xids } from './xids.ts'
 export const accounts = 4
 /** The money in each account at the beginning. */
 export const openingBalance = 100
+/** The lab's own accounts. */
+export const openingBalances: readonly number[] = Array.from(
+  { length: accounts },
+  () => openingBalance,
+)
+
+/** One account of a bank, as a statement sees it. */
+export interface BankRow {
+  /** In XA without the uncommitted changes, and in AT with those that may still be undone. */
+  readonly balance: number
+  /** The part of the balance that TCC has reserved. */
+  readonly reserved: number
+  /** The branch that has its row lock or its global lock. */
+  readonly lockedBy: string | undefined
+}
+
+/** What the banks of all modes have in common. */
+export interface Bank extends Process {
+  /** Handles a request like `receive`. A promise resolves once the request has had its effect. */
+  serve(from: NodeId, request: Message): void | Promise<void>
+  /** Accounts are counted from 1. */
+  rowOf(account: number): BankRow
+  /** A branch that the bank does not know was rolled back. */
+  endOf(branch: string): BranchEnd
+}
 
 /** An account, and how its balance changes. */
 type Entry = readonly [account: number, amount: number]
@@ -71,13 +96,13 @@ export interface Outcomes {
 }
 
 /** An XA database of accounts: it locks changed rows, prepares, commits and rolls back. */
-export class BankServer implements Process<Message, BankEntry> {
+export class BankServer implements Bank {
   readonly #context: Context<Message, BankEntry>
   readonly #idleMs: Milliseconds
   readonly #rules: BankRules
   readonly #others: OtherModes
   readonly #xids: Xids
-  readonly #balances = Array.from({ length: accounts }, () => openingBalance)
+  readonly #balances: number[]
   readonly #open = new Map<string, Branch>()
   readonly #bookings = new Map<string, Booking>()
   readonly #statements = new AccountHistory('xa')
@@ -87,7 +112,9 @@ export class BankServer implements Process<Message, BankEntry> {
     idleMs: Milliseconds,
     rules: BankRules,
     others: OtherModes,
+    balances: readonly number[] = openingBalances,
   ) {
+    this.#balances = [...balances]
     this.#others = others
     this.#context = context
     this.#idleMs = idleMs
@@ -102,6 +129,10 @@ export class BankServer implements Process<Message, BankEntry> {
   }
 
   receive(from: NodeId, message: Message): void {
+    this.serve(from, message)
+  }
+
+  serve(from: NodeId, message: Message): void {
     const request = message as BankRequest
     const response = this.#handle(request)
     if (response === undefined) return
@@ -115,6 +146,16 @@ export class BankServer implements Process<Message, BankEntry> {
     if (open === undefined || !this.#rules.mayGiveUp(open.isPrepared)) return
     this.#context.mark('gave up', { branch })
     this.#rollBack(branch)
+  }
+
+  rowOf(account: number): BankRow {
+    const balance = this.#balances[account - 1] ?? 0
+    return { balance, reserved: 0, lockedBy: this.#holderOf(account) }
+  }
+
+  endOf(branch: string): BranchEnd {
+    if (this.#bookings.has(branch)) return 'committed'
+    return this.#open.has(branch) ? 'open' : 'rolled-back'
   }
 
   get outcomes(): Outcomes {
@@ -167,7 +208,7 @@ export class BankServer implements Process<Message, BankEntry> {
       case 'Rollback':
         return this.#handleBranch(request)
       case 'EndOf':
-        return this.#xids.status(request, (branch) => this.#endOf(branch))
+        return this.#xids.status(request, (branch) => this.endOf(branch))
       default:
         return undefined
     }
@@ -196,13 +237,13 @@ export class BankServer implements Process<Message, BankEntry> {
           this.#write({ type: 'committed', branch, changes: open.changes })
           this.#context.mark('committed', { branch })
         }
-        return { type: 'Ended', re, end: this.#endOf(branch) }
+        return { type: 'Ended', re, end: this.endOf(branch) }
       case 'Rollback':
         if (open !== undefined) {
           this.#context.mark('rolled back', { branch })
           this.#rollBack(branch)
         }
-        return { type: 'Ended', re, end: this.#endOf(branch) }
+        return { type: 'Ended', re, end: this.endOf(branch) }
       default:
         return unreachable(type)
     }
@@ -239,12 +280,6 @@ export class BankServer implements Process<Message, BankEntry> {
     for (const [branch, { changes }] of this.#open)
       if (changes.some(([locked]) => locked === account)) return branch
     return undefined
-  }
-
-  /** How a branch ended. A branch that the bank does not know was rolled back. */
-  #endOf(branch: string): BranchEnd {
-    if (this.#bookings.has(branch)) return 'committed'
-    return this.#open.has(branch) ? 'open' : 'rolled-back'
   }
 
   #waitFor(branch: string): void {

@@ -1,4 +1,4 @@
-import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
+import type { Context, Message, NodeId, RecoveredState } from '@lockstep/process'
 import { labRules } from '../core/lab-rules.ts'
 import { transactionOf } from '../core/transaction-id.ts'
 import { Barrier } from '../saga/barrier.ts'
@@ -6,6 +6,8 @@ import { type Fence, outcomeByState, type TriedCall } from '../tcc/fence.ts'
 import { TccParticipant } from '../tcc/participant.ts'
 import type { TccRules } from '../tcc/rules.ts'
 import { TxError } from '../core/tx-error.ts'
+import type { BranchEnd } from '../core/resource.ts'
+import { type Bank, type BankRow, openingBalances } from './bank.ts'
 import { english, reasonOf } from './english.ts'
 import type { BankReply, Booking, FencedRequest } from './messages.ts'
 import {
@@ -23,12 +25,13 @@ import type { OtherModes } from './shared-accounts.ts'
 const fencesShown = 3
 
 /** A TCC or saga bank without row locks. It runs the library's `TccParticipant` and `Barrier`. */
-export class FencedBank implements Process<Message, LedgerEntry> {
+export class FencedBank implements Bank {
   readonly leavesPromises = true
   readonly #context: Context<Message, LedgerEntry>
   readonly #mode: FencedBankView['mode']
   readonly #rules: TccRules
   readonly #others: OtherModes
+  readonly #opening: readonly number[]
   #ledger: FencedLedger
   #participant: TccParticipant<Parameters<typeof move.try>[0]>
 
@@ -37,22 +40,24 @@ export class FencedBank implements Process<Message, LedgerEntry> {
     mode: FencedBankView['mode'],
     rules: TccRules,
     others: OtherModes,
+    balances: readonly number[] = openingBalances,
   ) {
+    this.#opening = balances
     this.#others = others
     this.#context = context
     this.#mode = mode
     this.#rules = rules
-    this.#ledger = new FencedLedger(context, mode, [], others)
+    this.#ledger = new FencedLedger(context, mode, [], others, balances)
     this.#participant = new TccParticipant(this.#ledger, { move }, { [labRules]: rules })
   }
 
   start({ entries }: RecoveredState<LedgerEntry, unknown>): void {
-    this.#ledger = new FencedLedger(this.#context, this.#mode, entries, this.#others)
+    this.#ledger = new FencedLedger(this.#context, this.#mode, entries, this.#others, this.#opening)
     this.#participant = new TccParticipant(this.#ledger, { move }, { [labRules]: this.#rules })
   }
 
   receive(from: NodeId, message: Message): void {
-    void this.#reply(from, message as FencedRequest)
+    void this.serve(from, message)
   }
 
   timeout(): void {}
@@ -80,7 +85,16 @@ export class FencedBank implements Process<Message, LedgerEntry> {
     }
   }
 
-  async #reply(from: NodeId, request: FencedRequest): Promise<void> {
+  rowOf(account: number): BankRow {
+    return { ...this.#ledger.account(account), lockedBy: undefined }
+  }
+
+  endOf(branch: string): BranchEnd {
+    return outcomeByState[this.#ledger.fences.get(branch)?.state ?? 'cancelled']
+  }
+
+  async serve(from: NodeId, message: Message): Promise<void> {
+    const request = message as FencedRequest
     const { id: re } = request
     const response = await this.#handle(request).catch((error: unknown): BankReply => {
       const isLate = error instanceof TxError && error.code === 'suspended'

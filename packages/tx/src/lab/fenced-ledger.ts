@@ -1,7 +1,7 @@
 import type { Context, Message } from '@lockstep/process'
 import type { Fence, FenceChange, Fences, TriedCall } from '../tcc/fence.ts'
 import type { TccAction } from '../tcc/action.ts'
-import { accounts, openingBalance } from './bank.ts'
+import { openingBalances } from './bank.ts'
 import { english } from './english.ts'
 import type { OtherModes } from './shared-accounts.ts'
 import { AccountHistory } from './account-history.ts'
@@ -79,12 +79,7 @@ export const move: TccAction<Accounts, Move, null> = {
 export class FencedLedger implements Fences<Accounts> {
   readonly statements: AccountHistory
   readonly #context: Context<Message, LedgerEntry>
-  readonly #accounts: Accounts = new Map(
-    Array.from({ length: accounts }, (_, index) => [
-      index + 1,
-      { balance: openingBalance, reserved: 0 },
-    ]),
-  )
+  readonly #accounts: Accounts
   readonly #others: OtherModes
   readonly #fences = new Map<string, Fence>()
   /** The keys of `#fences`. */
@@ -98,7 +93,11 @@ export class FencedLedger implements Fences<Accounts> {
     mode: 'tcc' | 'saga',
     saved: readonly LedgerEntry[],
     others: OtherModes,
+    balances: readonly number[] = openingBalances,
   ) {
+    this.#accounts = new Map(
+      balances.map((balance, index) => [index + 1, { balance, reserved: 0 }]),
+    )
     this.#others = others
     this.statements = new AccountHistory(mode)
     this.#context = context
@@ -107,6 +106,10 @@ export class FencedLedger implements Fences<Accounts> {
 
   get accounts(): readonly Account[] {
     return [...this.#accounts.values()]
+  }
+
+  account(number: number): Account {
+    return accountOf(this.#accounts, number)
   }
 
   get fences(): ReadonlyMap<string, Fence> {
@@ -133,12 +136,13 @@ export class FencedLedger implements Fences<Accounts> {
       const before = this.#fences.get(branch) ?? { state: 'trying', calls: [] }
       const { value, fence } = await work(session, before)
       if (fence === undefined) return value
-      const entry = { branch, fence, accounts: this.#shifted(session, -1) }
-      for (const [number, { balance, reserved }] of entry.accounts) {
-        const old = accountOf(this.#accounts, number)
-        if ((balance !== old.balance || reserved !== old.reserved) && this.#others.locks(number))
-          throw english.error({ say: 'why-locked', n: number })
-      }
+      const changes = this.#shifted(session, -1).filter(([number, { balance, reserved }]) => {
+        const old = this.account(number)
+        return balance !== old.balance || reserved !== old.reserved
+      })
+      const locked = changes.find(([number]) => this.#others.locks(number))
+      if (locked !== undefined) throw english.error({ say: 'why-locked', n: locked[0] })
+      const entry = { branch, fence, accounts: changes }
       this.#apply(entry)
       this.#context.append(entry)
       this.#context.mark(markOf(before, fence), { branch })

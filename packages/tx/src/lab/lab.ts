@@ -33,7 +33,12 @@ import {
   type TxValue,
 } from './work.ts'
 
+export type { Bank, BankRow } from './bank.ts'
+export { type BankConnection, type BankOptions, connectBank, openBank } from './bank-server.ts'
 export type { TxLabConfig } from './config.ts'
+export { contextStore } from './context-store.ts'
+export { shortSagaBackoff } from './saga-node.ts'
+export { BankRefusal, type BankSession } from './remote-bank.ts'
 
 const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
   name: 'tx',

@@ -134,7 +134,7 @@ interface Done extends Reply {
 }
 
 /** The bank rejected the request. */
-interface Refused extends Reply {
+export interface Refused extends Reply {
   readonly type: 'Refused'
   readonly text: string
   readonly fact?: Fact

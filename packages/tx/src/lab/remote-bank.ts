@@ -10,16 +10,20 @@ import { whenUnlocked } from '../local/lock-wait.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { provenEnd, type XidRules, type XidSource } from '../local/xid-rules.ts'
 import { bankLabel, english } from './english.ts'
-import type { BankReply, BankRequest, FencedRequest, Xid } from './messages.ts'
+import type { BankReply, BankRequest, FencedRequest, Refused, Xid } from './messages.ts'
 
 const requestTimeoutMs: Milliseconds = 200
 
 /** A request without the ID that the port adds. */
 type Unnumbered<One> = One extends Message ? Omit<One, 'id'> : never
 
+/** The statements of one branch in a bank. */
 export interface BankSession {
-  /** Changes the balance of one account. Rejects if the bank refuses or does not respond. */
-  change(account: number, amount: number): Promise<void>
+  /**
+   * Changes the balance of one account. Rejects if the bank refuses or does not respond. `details` are further
+   * fields of the request, for a server that wraps the bank.
+   */
+  change(account: number, amount: number, details?: object): Promise<void>
 }
 
 /** A bank as a resource of the coordinator, over the network of the lab. */
@@ -45,17 +49,17 @@ export class RemoteBank implements Resource<BankSession> {
     }
     return Promise.resolve({
       session: {
-        change: async (account, amount) => {
+        change: async (account, amount, details) => {
           const statement = ++statements
-          const request = { type: 'Change', branch, statement, account, amount } as const
-          const change = {
-            run: () => callBank(this.#port, this.#bank, request),
-            isLocked: (error: unknown) => error instanceof BankRefusal && error.isLocked,
-          }
-          const reply = await whenUnlocked(change, {
-            clock: this.#port,
-            lockWaitMs: this.#lockWaitMs,
-          })
+          const request = {
+            ...details,
+            type: 'Change',
+            branch,
+            statement,
+            account,
+            amount,
+          } as const
+          const reply = await callWhenUnlocked(this.#port, this.#bank, request, this.#lockWaitMs)
           if (reply.type === 'Changed') xid = reply.xid ?? xid
         },
       },
@@ -96,13 +100,16 @@ function sourceOf({ incarnation }: { readonly incarnation?: number }): XidSource
 }
 
 /** A bank's rejection of a request. */
-class BankRefusal extends Error {
+export class BankRefusal extends Error {
+  /** The code of the bank's fact, such as `why-no-money`. */
+  readonly reason: string | undefined
   /** Whether the same request can succeed once another transaction has ended. */
   readonly isLocked: boolean
 
-  constructor(text: string, isLocked: boolean) {
+  constructor(text: string, { fact, isLocked }: Refused) {
     super(text)
-    this.isLocked = isLocked
+    this.reason = fact?.say
+    this.isLocked = isLocked === true
   }
 }
 
@@ -118,5 +125,19 @@ export async function callBank(
   if (reply === undefined) throw english.error({ say: 'why-silent', bank: bankLabel(bank) })
   if (reply.type !== 'Refused') return reply
   const fact = { say: 'why-refuses', bank: bankLabel(bank), why: reply.fact ?? reply.text }
-  throw withFact(new BankRefusal(english.say(fact), reply.isLocked === true), fact)
+  throw withFact(new BankRefusal(english.say(fact), reply), fact)
+}
+
+/** Like `callBank`, but repeats the request for up to `lockWaitMs` while its account is locked. */
+export function callWhenUnlocked(
+  port: Port,
+  bank: NodeId,
+  request: Unnumbered<BankRequest | FencedRequest>,
+  lockWaitMs: Milliseconds,
+): Promise<BankReply> {
+  const attempt = {
+    run: () => callBank(port, bank, request),
+    isLocked: (error: unknown) => error instanceof BankRefusal && error.isLocked,
+  }
+  return whenUnlocked(attempt, { clock: port, lockWaitMs })
 }

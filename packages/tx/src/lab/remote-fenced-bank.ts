@@ -16,8 +16,15 @@ export class RemoteFencedBank implements Resource<BankSession> {
     let tries = 0
     return Promise.resolve({
       session: {
-        change: async (account, amount) => {
-          const request = { type: 'Try', branch, number: ++tries, account, amount } as const
+        change: async (account, amount, details) => {
+          const request = {
+            ...details,
+            type: 'Try',
+            branch,
+            number: ++tries,
+            account,
+            amount,
+          } as const
           await callBank(this.#port, this.#bank, request)
         },
       },

@@ -7,44 +7,46 @@ import {
   type RecoveredState,
 } from '@lockstep/process'
 import { type BackoffOptions, messageOf } from '@lockstep/process/async'
-import { labRules } from '../core/lab-rules.ts'
+import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import { Saga } from '../saga/definition.ts'
-import type { SagaRules } from '../saga/rules.ts'
+import { type SagaRules, soundSagaRules } from '../saga/rules.ts'
 import type { SagaRecord, UnfinishedSaga } from '../saga/saga-log.ts'
 import { retryBackoff } from '../saga/saga-run.ts'
 import { Sagas } from '../saga/sagas.ts'
 import { TxError } from '../core/tx-error.ts'
+import { type BankConnection, connectBank } from './bank-server.ts'
 import type { TxLabConfig } from './config.ts'
 import { contextStore } from './context-store.ts'
 import { unknownOutcomeFact } from './english.ts'
 import type { Doubtful, FencedRequest, Found, Transfer, Transferred } from './messages.ts'
-import { callBank } from './remote-bank.ts'
+
 export interface SagaNodeOptions {
   readonly config: TxLabConfig
   readonly rules: SagaRules
 }
 
-/** The production backoff of up to a minute would outlast a run's quiet phase. */
 const backoff: BackoffOptions = { ...retryBackoff, longestMs: 1_200 }
+
+/** Options of `Sagas` for a simulated run, whose quiet phase the production backoff of up to a minute would outlast. */
+export function shortSagaBackoff(rules: SagaRules = soundSagaRules): WithLabRules<SagaRules> {
+  return { [labRules]: { ...rules, backoff } }
+}
 
 type NodeContext = Context<Message, SagaRecord, readonly UnfinishedSaga[]>
 type TransferInput = Pick<Transfer, 'from' | 'to' | 'account' | 'amount'>
 
 /** Takes money from one bank and gives it to the other, at the same time. */
 function transferBy(port: ProcessPort): Saga<TransferInput> {
-  const move = (bank: NodeId, key: string, account: number, amount: number): Promise<unknown> =>
-    callBank(port, bank, { type: 'Move', branch: key, account, amount })
-  const moveBack = (bank: NodeId, key: string): Promise<unknown> =>
-    callBank(port, bank, { type: 'MoveBack', branch: key })
+  const bank = (id: NodeId): BankConnection => connectBank(port, id, 0)
   return Saga.named<TransferInput>('transfer')
     .step('take', {
-      run: ({ key, input }) => move(input.from, key, input.account, -input.amount),
-      undo: ({ key, input }) => moveBack(input.from, key),
+      run: ({ key, input }) => bank(input.from).step(key).change(input.account, -input.amount),
+      undo: ({ key, input }) => bank(input.from).compensate(key),
     })
     .step('give', {
       after: [],
-      run: ({ key, input }) => move(input.to, key, input.account, input.amount),
-      undo: ({ key, input }) => moveBack(input.to, key),
+      run: ({ key, input }) => bank(input.to).step(key).change(input.account, input.amount),
+      undo: ({ key, input }) => bank(input.to).compensate(key),
     })
 }
 
@@ -75,7 +77,7 @@ export class SagaNode implements Process<Message, SagaRecord, readonly Unfinishe
       store: contextStore(context, this.#port, saved),
       clock: this.#port,
       patienceMs: this.#options.config.timeoutMs,
-      [labRules]: { ...this.#options.rules, backoff },
+      ...shortSagaBackoff(this.#options.rules),
       observer: {
         undoing: (transaction) => context.mark('decided to undo', { transaction }),
         ended: (transaction, end) => {
