@@ -9,7 +9,7 @@ import { type Control, connectControl, type NodeFault } from '@lockstep/host'
 import { type Fault, type NodeId, unreachable } from '@lockstep/process'
 import { checkOptions, guarded, option, type OptionRules, Semaphore } from '@lockstep/process/async'
 import { refusal } from '@lockstep/process/internal'
-import type { Lab } from '@lockstep/sim'
+import type { Lab, ResolvedScenario } from '@lockstep/sim'
 import { Bootstrap } from './bootstrap.ts'
 import { faultText } from './fault-text.ts'
 import { removeClusterFile, writeClusterFile } from './cluster-file.ts'
@@ -149,6 +149,11 @@ export class Cluster {
 
   get nodes(): readonly NodeId[] {
     return [...this.#nodes.keys()]
+  }
+
+  /** The scenario from which the initial members are built. */
+  get scenario(): ResolvedScenario {
+    return scenarioOf({ ...this.#options, nodes: this.#initialSize })
   }
 
   /** The addresses of the running nodes. */
@@ -460,10 +465,14 @@ export class Cluster {
   }
 }
 
+function scenarioOf({ lab, nodes, flaws = [], settings = {} }: ClusterOptions): ResolvedScenario {
+  return liveScenario(lab, { nodes, flaws, settings })
+}
+
 /** The roster of a cluster whose membership has never changed. */
-function initialRosterOf({ lab, nodes, flaws = [], settings = {} }: ClusterOptions): Roster {
-  const servers = serversOf(lab, liveScenario(lab, { nodes, flaws, settings }))
-  return { v: 1, founders: nodes, nodes: servers.map(({ id }) => ({ id, joins: false })) }
+function initialRosterOf(options: ClusterOptions): Roster {
+  const servers = serversOf(options.lab, scenarioOf(options))
+  return { v: 1, founders: options.nodes, nodes: servers.map(({ id }) => ({ id, joins: false })) }
 }
 
 function stoppedNode(joins: boolean): SupervisedNode {

@@ -1,6 +1,6 @@
 import type { NodeState } from '@lockstep/host'
 import type { NodeId } from '@lockstep/process'
-import type { Lab, Summary } from '@lockstep/sim'
+import { type Lab, labFor, type Summary } from '@lockstep/sim'
 import type { Cluster, NodeStatus } from './cluster.ts'
 
 /** A node's full status: the supervisor's information, and the state that the node reports. */
@@ -28,7 +28,7 @@ export async function holderOf(
   lab: Lab,
   role: string,
 ): Promise<NodeId | undefined> {
-  return lab.role(role, await viewsOf(cluster, lab))
+  return labFor(lab, cluster.scenario).role(role, await viewsOf(cluster, lab))
 }
 
 /** The views of the nodes that respond. */

@@ -16,6 +16,7 @@ import { Clients, type LoadRecord } from './clients.ts'
 import { Faults } from './faults/faults.ts'
 import type { InjectedFault } from './faults/log.ts'
 import { HistoryLog } from './history.ts'
+import { labFor } from './lab/lab-for.ts'
 import type { Invariants, Lab } from './lab/lab.ts'
 import { noInvariants } from './lab/no-invariants.ts'
 import type { Server } from './lab/participant.ts'
@@ -332,7 +333,7 @@ export class Execution<Config, Op, Value> {
   #createFaults(sites: Sites | undefined): Faults {
     const world = this.#world
     const { scenario } = this
-    const lab = this.#lab
+    const lab = labFor(this.#lab, scenario)
     return new Faults(world, {
       ...(sites && { sites }),
       changeMembers: (change, id) => this.#members()?.change(change, id),

@@ -52,6 +52,7 @@ export { answersAfterHeal, answersDespiteFaults, messageBudget } from './kit/che
 export { agreement, uniqueAnswers } from './kit/checkers/values.ts'
 export { composeLab, type Composition } from './kit/compose/compose-lab.ts'
 export type { Group } from './kit/compose/group.ts'
+export { labFor } from './lab/lab-for.ts'
 export { consoleWords, plainWord } from './kit/console-words.ts'
 export {
   defineLab,

@@ -1,5 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import { Draws } from './draws.ts'
+import { labFor } from './lab/lab-for.ts'
 import type { Draw, GeneratedSettings, Lab } from './lab/lab.ts'
 import { finalReaderId } from './lab/participant.ts'
 import type {
@@ -47,7 +48,7 @@ export function targetsIn<Config, Op, Value>(
       one.is === 'client' && one.operations.length > 0 && one.id !== finalReaderId ? [one.id] : [],
     ),
     losableDisks: lab.losableDisks?.(resolved),
-    roles: lab.roles,
+    roles: labFor(lab, resolved).roles,
     strangers: (lab.strangers ?? []).map(({ name }) => name),
   }
 }

@@ -33,7 +33,7 @@ export class RowsBuilder {
     rows.name.push(this.#names.of(event.name))
     rows.value.push(event.value)
     if (messageKinds.has(event.kind) && isMessage(event.data)) {
-      rows.glyphs.push([event.row, this.#views.glyph(event.data)])
+      rows.glyphs.push([event.row, this.#views.glyph(event.data, event)])
     }
     const sentence = this.#views.sentence(event)
     if (note !== undefined) rows.sentences.push([event.row, note.text, note.fact])

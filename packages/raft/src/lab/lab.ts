@@ -1,11 +1,9 @@
-import type { NodeId } from '@lockstep/process'
 import { defineLab, type Lab, nodeIds, withServers } from '@lockstep/sim'
 import { withElection } from '../bootstrap-delay.ts'
 import { raftDefaults } from '../core/config.ts'
 import { marks } from '../core/marks.ts'
 import type { AppendEntries } from '../core/messages.ts'
 import type { Rules } from '../core/rules.ts'
-import type { RaftView } from '../core/view.ts'
 import { storeDefaults } from '../store/config.ts'
 import { storeMarks } from '../store/marks.ts'
 import { storeShapes } from '../store/shapes.ts'
@@ -22,6 +20,7 @@ import { RaftInvariants } from './invariants.ts'
 import { journal } from './journal.ts'
 import { judges, type LabOp, type LabValue } from './judges.ts'
 import { knobs } from './knobs.ts'
+import { leaderOf } from './leader.ts'
 import { measuresOf } from './measures.ts'
 import { whyNoLeader } from './no-leader.ts'
 import { flawScenarios } from './flaw-scenarios.ts'
@@ -40,18 +39,11 @@ import { finalReads, generateWork, type RaftLabConfig, runClient } from './work.
 
 export { memberRows } from './administration.ts'
 export { experiments, newcomer } from './deprecated.ts'
+export { raftGroup, type RaftGroupOptions } from './group.ts'
 export type { RaftLabConfig } from './work.ts'
 
 /** The maximum size of a live cluster. */
 const nodesMax = 25
-
-/** The leader of the latest term, according to the nodes themselves. */
-function leaderOf(views: ReadonlyMap<NodeId, unknown>): NodeId | undefined {
-  const leaders = [...(views as ReadonlyMap<NodeId, RaftView>)]
-    .filter(([, { role }]) => role === 'leader')
-    .toSorted(([, a], [, b]) => b.term - a.term)
-  return leaders[0]?.[0]
-}
 
 /** The lab for Raft and its key-value store. */
 export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({

@@ -1,5 +1,6 @@
 /** Checks the names in a scenario against its participants, before it runs. */
 import type { NodeId } from '@lockstep/process'
+import { labFor } from '../lab/lab-for.ts'
 import type { Lab } from '../lab/lab.ts'
 import type { Scenario } from '../scenario.ts'
 import { oneOf, ScenarioError } from '../scenario-error.ts'
@@ -12,7 +13,7 @@ import { namesIn } from './targets.ts'
  *
  * A name that differs from a participant's only in its number, such as n4 among three nodes, is returned
  * instead. Shrinking leaves such names behind, and so did the playground of earlier releases, whose links
- * must still open.
+ * must still open. So is the leader of a group that a composed lab has only under other settings.
  */
 export function checkNames<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
@@ -22,15 +23,17 @@ export function checkNames<Config, Op, Value>(
   const faults = isProfile(scenario.faults) ? [] : scenario.faults
   if (faults.length === 0 && scenario.sites === undefined) return []
   const added = faults.flatMap((fault) => (fault.do === 'add' ? [fault.node] : []))
-  const participants = lab.processes(writeOut(lab, scenario))
+  const resolved = writeOut(lab, scenario)
+  const participants = lab.processes(resolved)
   const ids = [...new Set([...participants.map(({ id }) => id), ...added])]
-  const roles = lab.roles.map((role) => `@${role}`)
+  const roles = labFor(lab, resolved).roles.map((role) => `@${role}`)
   const targets = [...ids, ...roles, ...Object.keys(sites).map(siteTarget)]
   const absent: ScenarioError[] = []
   const check = (path: string, name: string, known: readonly string[]): void => {
     if (known.includes(name)) return
     const error = new ScenarioError(path, oneOf(known), name)
-    if (!ids.some((id) => differInNumber(id, name))) throw error
+    const isOfOtherGroup = lab.groups !== undefined && /^@.+-leader$/.test(name)
+    if (!isOfOtherGroup && !ids.some((id) => differInNumber(id, name))) throw error
     absent.push(error)
   }
   const nodes = participants.flatMap(({ is, id }) => (is === 'node' ? [id] : []))

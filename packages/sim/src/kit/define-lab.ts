@@ -31,12 +31,10 @@ import { commonStep, commonTelling } from './step-reports.ts'
 /** A server in a lab definition. It is a protocol node unless declared as a service. */
 export type ServerDefinition = Omit<Server, 'is'> & { readonly is?: Server['is'] }
 
-/** The required fields of a lab definition. */
-type RequiredFields<Config, Op, Value> = Pick<
-  Lab<Config, Op, Value>,
-  'name' | 'client' | 'judges'
-> &
-  (UniformNodes<Config, Op> | ListedServers<Config, Op>)
+/** The required fields of a lab definition, apart from its servers. */
+type RequiredFields<Config, Op, Value> = Pick<Lab<Config, Op, Value>, 'name' | 'client' | 'judges'>
+
+type Servers<Config, Op> = UniformNodes<Config, Op> | ListedServers<Config, Op>
 
 /** The servers of a lab whose nodes all run the same code. */
 interface UniformNodes<Config, Op> {
@@ -108,11 +106,11 @@ interface Settings<Config> {
 }
 
 /** The argument of `defineLab`. */
-export type LabDefinition<Config = object, Op = unknown, Value = unknown> = RequiredFields<
-  Config,
-  Op,
-  Value
-> &
+export type LabDefinition<Config = object, Op = unknown, Value = unknown> = Servers<Config, Op> &
+  LabWithoutServers<Config, Op, Value>
+
+/** What the arguments of `defineLab` and `composeLab` have in common. */
+export type LabWithoutServers<Config, Op, Value> = RequiredFields<Config, Op, Value> &
   OptionalFields<Config, Op, Value> &
   (Operations<Op, Value> | NoOperations<Op>) &
   // A lab without settings of its own may leave them out.
@@ -213,6 +211,7 @@ export function defineLab<Config extends object = object, Op = unknown, Value = 
 ): Lab<Config, Op, Value>
 export function defineLab<Config extends object, Op, Value>(
   definition: RequiredFields<Config, Op, Value> &
+    Servers<Config, Op> &
     OptionalFields<Config, Op, Value> &
     Partial<Settings<Config>>,
 ): Lab<Config, Op, Value> {
@@ -266,7 +265,7 @@ export function defineLab<Config extends object, Op, Value>(
 }
 
 function serversOf<Config, Op>(
-  { servers, build }: UniformNodes<Config, Op> | ListedServers<Config, Op>,
+  { servers, build }: Servers<Config, Op>,
   resolved: ResolvedScenario<Config, Op>,
 ): readonly ServerDefinition[] {
   if (servers !== undefined) return servers(resolved)

@@ -98,9 +98,10 @@ const causes: Readonly<Partial<Record<TraceKind, (event: TraceEvent) => string>>
   phase: ({ name }) => phases[name] ?? 'run-begins',
 }
 
-function labelOf({ name, data }: TraceEvent, { glyph }: Naming): Label {
+function labelOf(event: TraceEvent, { glyph }: Naming): Label {
+  const { name, data } = event
   const isMessage = typeof data === 'object' && data !== null && 'type' in data
-  return (isMessage ? glyph?.(data as Message).label : undefined) ?? name
+  return (isMessage ? glyph?.(data as Message, event).label : undefined) ?? name
 }
 
 function isFirstOccurrence(label: Label, at: number, all: readonly Label[]): boolean {

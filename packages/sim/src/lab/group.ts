@@ -11,6 +11,8 @@ export interface GroupOutline {
   readonly members: readonly NodeId[]
   /** The groups to which it sends requests. Clients call the groups that nobody calls. */
   readonly calls?: readonly string[]
+  /** What its epochs are called, if not as in the lab's legend: 'term'. */
+  readonly epoch?: string
   /** What the opened group shows. The ring by default. */
   readonly pictures?: readonly PictureKind[]
   /** The id of the experiment that explains it, in any area. */

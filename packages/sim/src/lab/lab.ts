@@ -161,6 +161,10 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   processes(scenario: ResolvedScenario<Config, Op>): readonly Participant<Op>[]
   /** The groups of servers, in a lab that composes several systems. */
   groups?(scenario: ResolvedScenario<Config, Op>): readonly GroupOutline[]
+  /** The views and roles of a scenario's groups. The lab's own are those of its default scenario. See `labFor`. */
+  forScenario?(
+    scenario: ResolvedScenario<Config, Op>,
+  ): Pick<Lab<Config, Op, Value>, 'views' | 'roles' | 'role'>
   /** Runs the operations of one client, and returns when all of them ended. */
   client(context: ClientSeat<Config, Op, Value>): Promise<void>
   /** Role names that faults can aim at, as in `@leader`. */

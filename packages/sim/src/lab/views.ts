@@ -133,7 +133,8 @@ export interface ConsoleViews<Op> {
 /** How a lab's participants, messages and operations are displayed. */
 export interface Views<Op, Value> {
   readonly legend: Legend
-  glyph(message: Message): Glyph
+  /** `event` sends or delivers the message, so it names both ends. */
+  glyph(message: Message, event?: TraceEvent): Glyph
   /** Reads what `process.view()` returned. */
   summary(view: unknown): Summary
   /** The rows of the log. Those before `fromIndex` may be left out, because the caller has them. */

@@ -7,6 +7,7 @@
 import type { NodeId, TimedFault, TraceEvent } from '@lockstep/process'
 import { execute, type Run } from '../execution.ts'
 import type { Experiment } from '../lab/experiment.ts'
+import { labFor } from '../lab/lab-for.ts'
 import type { Lab } from '../lab/lab.ts'
 import { finalReaderId, personId } from '../lab/participant.ts'
 import { run } from '../run.ts'
@@ -173,7 +174,7 @@ class Cases<Config, Op, Value> {
   }
 
   async hasCompleteLegend(): Promise<void> {
-    const { views } = this.#lab
+    const { views } = labFor(this.#lab, writeOut(this.#lab, this.#lab.scenario))
     const { legend } = views
     const unexplained = new Set<string>()
     const { trace } = await run(this.#lab, this.#lab.scenario, {
@@ -183,9 +184,10 @@ class Cases<Config, Op, Value> {
         if (legend.shapes[shape] === undefined) unexplained.add(`the shape '${shape}'`)
       },
     })
-    for (const { kind, data } of trace.events()) {
+    for (const event of trace.events()) {
+      const { kind, data } = event
       if (kind !== 'send' || !isMessage(data)) continue
-      const { shape } = views.glyph(data)
+      const { shape } = views.glyph(data, event)
       if (legend.glyphs[shape] === undefined)
         unexplained.add(`the glyph '${shape}' of ${data.type}`)
     }

@@ -1,4 +1,5 @@
 import type { TraceEvent } from '@lockstep/process'
+import { labFor } from '../lab/lab-for.ts'
 import type { Lab } from '../lab/lab.ts'
 import { run } from '../run.ts'
 import type { Scenario } from '../scenario.ts'
@@ -16,10 +17,11 @@ export async function toldSteps<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   scenario: Scenario<Config, Op>,
 ): Promise<readonly ToldStep[]> {
-  const { trace } = await run(lab, scenario, { keeping: { rows: 'all' } })
-  return stepsOf(trace).map((step) => ({
+  const result = await run(lab, scenario, { keeping: { rows: 'all' } })
+  const { views } = labFor(lab, result.scenario)
+  return stepsOf(result.trace).map((step) => ({
     at: (step[0]?.at ?? 0) / 1000,
-    text: lab.views.tell(step),
+    text: views.tell(step),
   }))
 }
 

@@ -1,5 +1,6 @@
 import { type Fact, factOf, type Message } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
+import { labFor } from '../lab/lab-for.ts'
 import type { Lab } from '../lab/lab.ts'
 import { commonSentencesZh } from '../lab/sentences/zh.ts'
 import { sentencePlaceholder } from '../lab/speaker.ts'
@@ -8,6 +9,7 @@ import type { Sentences, Words } from '../lab/words.ts'
 import { run } from '../run.ts'
 import type { Scenario } from '../scenario.ts'
 import { swarmScenario } from '../swarm.ts'
+import { writeOut } from '../write-out.ts'
 import { must } from './must.ts'
 import { stepsOf } from './told.ts'
 
@@ -47,7 +49,7 @@ async function checkRun<Config, Op, Value>(
   scenario: Scenario<Config, Op>,
   gaps: Gaps,
 ): Promise<void> {
-  const { views } = lab
+  const { views } = labFor(lab, writeOut(lab, scenario))
   // A history keeps only the English of a failure.
   const client: typeof lab.client = ({ record, ...context }) => {
     const ending = (type: 'fail' | 'info') => (id: number, why: string, fact?: Fact) => {
@@ -76,7 +78,7 @@ async function checkRun<Config, Op, Value>(
   for (const view of lastViews.values()) gaps.checkFacts(views.log?.(view))
   for (const event of trace.events())
     gaps.checkFacts(
-      event.kind === 'send' ? views.glyph(event.data as Message) : views.report?.(event),
+      event.kind === 'send' ? views.glyph(event.data as Message, event) : views.report?.(event),
     )
   for (const events of stepsOf(trace)) gaps.checkFacts(views.reportStep?.(events))
   for (const verdict of verdicts) {

@@ -1,13 +1,14 @@
-import type { Flaw } from '@lockstep/sim'
+import { brokenContext, type Flaw } from '@lockstep/sim'
 import { completeConfig, type ZabConfig, type ZabOptions } from '../../core/config.ts'
 import { ZabNode } from '../../core/node.ts'
 import type { NodeContext } from '../../core/node-context.ts'
-import { zab } from '../../core/rules.ts'
+import { type Rules, zab } from '../../core/rules.ts'
 import { completeTreeConfig, type TreeConfig } from '../../tree/config.ts'
 import type { GuardedEvent } from '../../tree/event.ts'
 import { type Applied, TreeMachine } from '../../tree/machine.ts'
 import type { SessionRequest, TreeAsk } from '../../tree/messages.ts'
 import { TreeProcessor } from '../../tree/serving/processor.ts'
+import type { ZabFlaw } from '../flaws.ts'
 import { withLabView } from '../lab-view.ts'
 import { shownTree } from './shown-tree.ts'
 
@@ -92,22 +93,26 @@ export const flaws: readonly TreeFlaw[] = [
   },
 ]
 
-/** Makes servers of the tree that have the named flaws. */
+/** Makes servers of the tree that have the named flaws, on a broadcast that has the flaws `below`. */
 export function treeServersWith(
   names: readonly string[],
   options: ZabOptions,
   tree: Partial<TreeConfig>,
+  below: readonly ZabFlaw[] = [],
 ): (context: NodeContext) => ZabNode {
   const enabled = flaws.filter(({ name }) => names.includes(name))
   const config = completeConfig(Object.assign({}, options, ...enabled.map((one) => one.config)))
   const settings = completeTreeConfig(tree)
+  const rules: Rules = Object.assign({}, zab, ...below.map((one) => one.rules))
   return (context) => {
+    const runtime = below.length === 0 ? context : brokenContext(context, {})
     const machine = new TreeMachine(settings)
     let processor: TreeProcessor | undefined
-    const node = new ZabNode(context, config, zab, machine, (server) => {
+    const node = new ZabNode(runtime, config, rules, machine, (server) => {
       processor = new TreeProcessor(server, settings)
       return processor
     })
+    for (const flaw of below) flaw.patch?.(node, runtime)
     for (const flaw of enabled) flaw.patch?.(node, machine)
     return withLabView(node, () =>
       shownTree(machine.tree, (session) => processor?.connectionOf(session)),

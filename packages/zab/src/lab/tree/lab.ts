@@ -27,6 +27,8 @@ import {
 } from './work.ts'
 import { words } from './words.ts'
 
+export { treeGroup, type TreeGroupOptions } from './group.ts'
+
 function servers({ nodes, config, flaws: flawNames }: ResolvedScenario<TreeLabConfig, TreeLabOp>) {
   const { attemptTimeoutMs: _, sessionTimeoutMs, observers, ...rest } = config
   const members = membersOf({ nodes, config: { observers } })
