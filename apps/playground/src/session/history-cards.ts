@@ -15,12 +15,14 @@ export function historyCards(
       operations.set(id, event.op)
       const text = views.operation(event.op)
       const label = views.reportOperation?.(event.op)
+      const request = views.requestOf?.(event.op)
       cards.set(id, {
         id,
         client,
         text,
         asked: text,
         ...(label !== undefined && { label, askedLabel: label }),
+        ...(request !== undefined && { request }),
         invokedAt: at,
         endedAt: undefined,
         outcome: 'invoke',

@@ -26,7 +26,7 @@ import {
   type WordedFact,
 } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
-import { encodeLink, type Lab, personId, type ResolvedScenario } from '@lockstep/sim'
+import { encodeLink, type Lab, labFor, personId, type ResolvedScenario } from '@lockstep/sim'
 import { gateways } from '../node/gateways.ts'
 import { nodeProgram } from '../node/program.ts'
 import { type LiveDirectory, makeLiveDirectory } from './live-directory.ts'
@@ -39,6 +39,7 @@ import { LiveTrace } from './live-trace.ts'
 import type { MemberChange } from './protocol.ts'
 import { RowsBuilder } from './rows.ts'
 import { type LiveStartOptions, parseLine, type Run, type RunRequest } from './run.ts'
+import { systemOf, withNamedRules } from './system.ts'
 import { vocabularyOf, describeStep } from './vocabulary.ts'
 import { faultFact, translatedBy, localizedMessage } from './localized-message.ts'
 
@@ -62,7 +63,8 @@ export async function startLive(lab: Lab, start: LiveStartOptions, file?: string
   // A lesson's timing settings are tuned for a simulated network and disk.
   const settings = { ...start.settings, ...lab.live?.config }
   const scenario = liveScenario(lab, { nodes, flaws, settings })
-  const run = new LiveRun(lab, scenario, start, await makeLiveDirectory())
+  const shown = withNamedRules(labFor(lab, scenario))
+  const run = new LiveRun(shown, scenario, start, await makeLiveDirectory())
   try {
     await run.begin(file)
   } catch (error) {
@@ -138,6 +140,7 @@ class LiveRun implements Run {
       clients: [personId, loadId],
       epoch: lab.views.legend.epoch,
       speech: vocabularyOf(lab, this.#scenario, [...nodes, personId]),
+      ...systemOf(lab, this.#scenario),
       ...(next === undefined ? {} : { next }),
       fromRow: 0,
     })

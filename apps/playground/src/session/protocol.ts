@@ -18,6 +18,7 @@ import type {
   Legend,
   LogRow,
   Portrait,
+  RequestSpan,
   Scenario,
   Sentences,
   Staging,
@@ -26,6 +27,7 @@ import type {
 } from '@lockstep/sim'
 import type { Hit } from '../search/lesson-search.ts'
 import type { Editing, ExperimentRequest, ExperimentResponse } from './experiment-protocol.ts'
+import type { RuleVerdict, SystemOutline } from './system.ts'
 
 /**
  * The messages between the page and its session.
@@ -135,6 +137,7 @@ export type FromSession =
       /** The lab's name for an epoch, such as 'term'. */
       readonly epoch: string
       readonly speech: RunVocabulary
+      readonly system?: SystemOutline
       /** What the scenario names and does not have. The faults of those names are skipped. */
       readonly warning?: LocalizedMessage
       readonly editing?: Editing
@@ -172,7 +175,7 @@ export type FromSession =
   | {
       readonly type: 'judged'
       readonly verdict: Verdict
-      readonly verdicts: readonly Verdict[]
+      readonly verdicts: readonly RuleVerdict[]
       readonly traceHash: string | undefined
       readonly steps: number
       /** Microseconds. */
@@ -381,6 +384,8 @@ export interface Rows {
   readonly glyphs: readonly (readonly [row: number, glyph: Glyph])[]
   /** Sentences for the event list, each with its fact if the lab reports facts. */
   readonly sentences: readonly (readonly [row: number, sentence: string, fact?: Fact])[]
+  /** The parts of requests that end with these rows. */
+  readonly requestSpans?: readonly (RequestSpan & { readonly row: number })[]
 }
 
 export interface SummaryChange {
@@ -410,6 +415,8 @@ export interface OperationCard {
   /** The language-independent forms of `text` and `asked`, if the lab reports its operations. */
   readonly label?: Label
   readonly askedLabel?: Label
+  /** The name under which its spans are reported. */
+  readonly request?: string
   readonly invokedAt: number
   readonly endedAt: number | undefined
   readonly outcome: HistoryEvent['type']

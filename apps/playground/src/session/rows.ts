@@ -1,5 +1,5 @@
 import type { Fact, NodeId, TraceEvent, TraceKind } from '@lockstep/process'
-import type { Glyph, Views } from '@lockstep/sim'
+import type { Glyph, RequestSpan, Views } from '@lockstep/sim'
 import type { Rows } from './protocol.ts'
 
 const messageKinds: ReadonlySet<TraceKind> = new Set(['send', 'duplicate'])
@@ -35,6 +35,8 @@ export class RowsBuilder {
     if (messageKinds.has(event.kind) && isMessage(event.data)) {
       rows.glyphs.push([event.row, this.#views.glyph(event.data, event)])
     }
+    const span = this.#views.requestSpan?.(event)
+    if (span !== undefined) (rows.requestSpans ??= []).push({ ...span, row: event.row })
     const sentence = this.#views.sentence(event)
     if (note !== undefined) rows.sentences.push([event.row, note.text, note.fact])
     if (sentence === undefined) return
@@ -79,6 +81,7 @@ interface Columns {
   readonly value: number[]
   readonly glyphs: [row: number, glyph: Glyph][]
   readonly sentences: [row: number, sentence: string, fact?: Fact][]
+  requestSpans?: (RequestSpan & { readonly row: number })[]
 }
 
 function columns(from: number): Columns {

@@ -6,6 +6,7 @@ import {
   type Execution,
   execute,
   type Lab,
+  labFor,
   type ResolvedScenario,
   type Run,
   type Scenario,
@@ -18,6 +19,7 @@ import { FaultEvents } from './fault-events.ts'
 import { historyCards } from './history-cards.ts'
 import type { FromSession, LocalizedMessage } from './protocol.ts'
 import { isSameRow, RowsBuilder } from './rows.ts'
+import { systemOf, withNamedRules } from './system.ts'
 import { operatorsOf, vocabularyOf, type StepDescription, describeStep } from './vocabulary.ts'
 import { SummaryTracker } from './summary-tracker.ts'
 import { errorResponse, localizedMessage } from './localized-message.ts'
@@ -73,16 +75,16 @@ export class Simulation {
   constructor(options: SimulationOptions) {
     const { lab, scenario } = options
     this.scenario = scenario
-    this.#options = options
     this.#summaries = new SummaryTracker(lab.views)
-    this.#execution = execute(lab, scenario, {
+    this.#execution = execute(withNamedRules(lab), scenario, {
       keeping: { rows: 'all', hash: 'rows' },
       turn: options.turn,
       onStep: (id, process, row) => this.#summaries.observe(id, process.view(), row),
     })
+    this.#options = { ...options, lab: labFor(lab, this.#execution.scenario) }
     this.#warning = warningOf(lab, scenario)
     this.#nodes = this.#execution.states().map(({ id }) => id)
-    this.#faultEvents = new FaultEvents(lab, this.#execution.scenario, this.#nodes)
+    this.#faultEvents = new FaultEvents(this.#options.lab, this.#execution.scenario, this.#nodes)
     this.#setup = setupOf(this.#execution.scenario)
     this.#before = options.before?.setup === this.#setup ? options.before : undefined
   }
@@ -205,6 +207,7 @@ export class Simulation {
       clients,
       epoch: lab.views.legend.epoch,
       speech: vocabularyOf(lab, resolved),
+      ...systemOf(lab, resolved),
       ...(next !== undefined && { next }),
       ...(editing && { editing: editing() }),
       ...(this.#warning && { warning: this.#warning }),

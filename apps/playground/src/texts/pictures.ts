@@ -17,6 +17,7 @@ export const pictures = {
     bits: 'Bits',
     chart: 'Chart',
     ring: 'Nodes',
+    system: 'System',
   },
   ms: aboutMs,
   nothing: 'Nothing here yet.',

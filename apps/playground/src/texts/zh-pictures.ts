@@ -20,6 +20,7 @@ export const picturesZh: typeof pictures = {
     bits: '二进制位',
     chart: '曲线',
     ring: '节点',
+    system: '系统',
   },
   ms: aboutMs,
   nothing: '这里还没有内容。',

@@ -14,7 +14,7 @@ import type { Fact, Milliseconds, NodeId } from '@lockstep/process'
  * | `chart` | values over time | `Portrait.readings`, `Portrait.dots` |
  * | `system` | a composed lab's architecture, its rules and one request | `Lab.groups`, `Views.requestSpan` |
  */
-export const pictureKinds = ['lanes', 'logs', 'boxes', 'bits', 'chart', 'ring'] as const
+export const pictureKinds = ['lanes', 'logs', 'boxes', 'bits', 'chart', 'ring', 'system'] as const
 
 /** One of `pictureKinds`. */
 export type PictureKind = (typeof pictureKinds)[number]

@@ -167,6 +167,8 @@ export interface Views<Op, Value> {
   operation(op: Op, value?: Value): string
   /** The same for any language. A string, such as a command, is shown as it is. */
   reportOperation?(op: Op, value?: Value): Label
+  /** What the architecture of a composed lab calls its clients: 'Buyers'. */
+  readonly clientsTitle?: Label
   /** The name under which an operation's spans are reported. */
   requestOf?(op: Op): string | undefined
   /** The part of a request that ends with this event. */

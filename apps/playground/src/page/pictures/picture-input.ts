@@ -1,5 +1,11 @@
 import type { NodeId, Verdict } from '@lockstep/process'
-import { finalReaderId, personId, type PictureKind, type Staging } from '@lockstep/sim'
+import {
+  finalReaderId,
+  type GroupOutline,
+  personId,
+  type PictureKind,
+  type Staging,
+} from '@lockstep/sim'
 import type { Moment } from '../app/player.ts'
 import { type Finding, findingsOf } from '../run/findings.ts'
 import type { Flight } from '../run/flights.ts'
@@ -18,6 +24,8 @@ export interface PictureSetup {
   readonly hidesRoutine?: boolean
   /** The nodes whose logs are drawn. Defaults to all. */
   readonly logs?: readonly NodeId[] | undefined
+  /** The group of a composed lab to which the picture is restricted. */
+  readonly group?: GroupOutline
   /** The violations of the run, in order. */
   readonly findings: readonly Finding[]
 }
@@ -68,11 +76,13 @@ export function kindsOf(run: Run): ReadonlySet<PictureKind> {
   const summaries = [...run.summaries.all.values()]
   if (summaries.some(({ values: [first] }) => first?.log !== undefined)) kinds.add('logs')
   if (run.boards.all.size > 0) kinds.add('boxes')
+  if (run.header.system !== undefined) kinds.add('system')
   return kinds
 }
 
-/** The ring, above the logs or what else the participants hold. */
+/** The architecture if there is one. Otherwise the ring, above the logs or what else the participants hold. */
 export function defaultPictures(kinds: ReadonlySet<PictureKind>): readonly PictureKind[] {
+  if (kinds.has('system')) return ['system']
   const below = (['logs', 'bits', 'boxes'] as const).find((kind) => kinds.has(kind))
   return below === undefined ? ['ring'] : ['ring', below]
 }

@@ -1,7 +1,19 @@
-import { type PictureKind, pictureKinds, type Staging } from '@lockstep/sim'
-import { createMemo, createSignal, For, type JSX, Match, onCleanup, Show, Switch } from 'solid-js'
+import { type GroupOutline, type PictureKind, pictureKinds, type Staging } from '@lockstep/sim'
+import {
+  createEffect,
+  createMemo,
+  createSignal,
+  For,
+  type JSX,
+  Match,
+  on,
+  onCleanup,
+  Show,
+  Switch,
+} from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { DecidingCode } from '../code/deciding-code.tsx'
+import { download } from '../parts/download.tsx'
 import type { Run } from '../run/run.ts'
 import { translateFact } from '../translate-run.ts'
 import { Stage } from '../stage/stage.tsx'
@@ -9,6 +21,7 @@ import { texts } from '../texts.ts'
 import { Bits } from './bits/bits.tsx'
 import { Boxes } from './boxes/boxes.tsx'
 import { Chart } from './chart/chart.tsx'
+import { picturesOf, withinGroup } from './groups.ts'
 import { Lanes } from './lanes/lanes.tsx'
 import { Logs } from './logs/logs.tsx'
 import {
@@ -19,7 +32,9 @@ import {
   defaultPictures,
 } from './picture-input.ts'
 
-/** The main picture of the run, with a tab for each other one. The workbench begins with the ring. */
+const systemParts = download(() => import('./system/system.tsx'))
+
+/** The pictures of the run or, in a composed lab, of the group that the user has opened. */
 export function Pictures(props: { run: Run }): JSX.Element {
   const { model, view, guide } = useApp()
   // `model.run` signals new rows, although the run stays the same object.
@@ -32,11 +47,54 @@ export function Pictures(props: { run: Run }): JSX.Element {
       ? { ...own, ...guide.steps()[guide.index()] }
       : { ...own, hidesRoutine: false, logs: nodes() }
   })
-  const kinds = createMemo(() => kindsOf(run()))
+  const setup = createMemo(() =>
+    setupOf(run(), staging(), guide.lastAt(), model.recording.judged()?.verdicts ?? []),
+  )
+  const [opened, setOpened] = createSignal<string>()
+  // The next step of a lesson speaks of its own picture.
+  createEffect(on(guide.index, () => setOpened(undefined), { defer: true }))
+  const group = (): GroupOutline | undefined =>
+    run().header.system?.groups.find(({ name }) => name === opened())
+  let frame!: HTMLDivElement
+  const close = (): void => {
+    const title = `[data-group="${CSS.escape(opened() ?? '')}"] button`
+    setOpened(undefined)
+    queueMicrotask(() => frame.querySelector<HTMLElement>(title)?.focus())
+  }
+  const isPlayed = ({ row }: { readonly row: number }): boolean => row <= model.player.shown().row
+  return (
+    <div
+      class="pictures"
+      ref={(element) => {
+        frame = element
+      }}
+    >
+      <Show
+        when={group()}
+        fallback={<RunPictures setup={setup()} staging={staging()} open={setOpened} />}
+      >
+        {(shown) => <GroupPictures setup={setup()} group={shown()} close={close} />}
+      </Show>
+      <Show when={view.screen() !== 'workbench' && setup().findings.find(isPlayed)}>
+        {(finding) => <p class="finding">{translateFact(run(), finding())}</p>}
+      </Show>
+    </div>
+  )
+}
+
+/** The main picture of the run, with a tab for each other one. The workbench begins with the default. */
+function RunPictures(props: {
+  setup: PictureSetup
+  staging: Staging
+  open: (group: string) => void
+}): JSX.Element {
+  const { model, view } = useApp()
+  const kinds = createMemo(() => kindsOf(props.setup.run))
   const main = (): readonly PictureKind[] => {
-    if (view.screen() === 'experiment') return ['ring']
+    if (view.screen() === 'experiment') return defaultPictures(kinds()).slice(0, 1)
     return (
-      (view.screen() === 'workbench' ? undefined : staging().pictures) ?? defaultPictures(kinds())
+      (view.screen() === 'workbench' ? undefined : props.staging.pictures) ??
+      defaultPictures(kinds())
     )
   }
   const tabs = createMemo(() => [
@@ -46,24 +104,22 @@ export function Pictures(props: { run: Run }): JSX.Element {
     tabs().find((kind) => kind === view.picture()) ?? main()[0]
   const shown = (): readonly PictureKind[] =>
     chosen() === main()[0] ? main() : [chosen() ?? 'ring']
-  const setup = createMemo(() =>
-    setupOf(run(), staging(), guide.lastAt(), model.recording.judged()?.verdicts ?? []),
-  )
-  const code = (): string | undefined => (view.picture() === 'code' ? staging().code : undefined)
+  const code = (): string | undefined =>
+    view.picture() === 'code' ? props.staging.code : undefined
   return (
-    <div class="pictures">
+    <>
       <div class="tabs" role="group" aria-label={texts.pictures.title}>
         <For each={tabs()}>
           {(kind) => (
             <Tab
               kind={kind}
-              isMain={kind === main()[0]}
               isChosen={kind === chosen() && code() === undefined}
+              choose={() => view.setPicture(kind === main()[0] ? undefined : kind)}
             />
           )}
         </For>
-        <Show when={staging().code}>
-          <Tab kind="code" isMain={false} isChosen={code() !== undefined} />
+        <Show when={props.staging.code}>
+          <Tab kind="code" isChosen={code() !== undefined} choose={() => view.setPicture('code')} />
         </Show>
       </div>
       <Show
@@ -72,42 +128,82 @@ export function Pictures(props: { run: Run }): JSX.Element {
           <DecidingCode experiment={model.experiment()?.id ?? ''} reference={code() ?? ''} />
         }
       >
-        <div class="stack" data-main={shown()[0]} data-with={shown()[1]}>
-          <For each={shown()}>
-            {(kind) => <Picture kind={kind} setup={setup()} isMain={kind === shown()[0]} />}
-          </For>
-        </div>
+        <Stack kinds={shown()} setup={props.setup} open={props.open} />
       </Show>
-      <Show when={view.screen() !== 'workbench' && setup().findings.find(isPlayed)}>
-        {(finding) => <p class="finding">{translateFact(run(), finding())}</p>}
-      </Show>
-    </div>
+    </>
   )
+}
 
-  function isPlayed({ row }: { readonly row: number }): boolean {
-    return row <= model.player.shown().row
-  }
+/** A group's own pictures. The ring has the logs below it, as in a lab of its own. */
+function GroupPictures(props: {
+  setup: PictureSetup
+  group: GroupOutline
+  close: () => void
+}): JSX.Element {
+  const [wanted, setWanted] = createSignal<PictureKind>()
+  const tabs = (): readonly PictureKind[] => picturesOf(props.group)
+  const chosen = (): PictureKind => tabs().find((kind) => kind === wanted()) ?? tabs()[0] ?? 'ring'
+  const shown = (): readonly PictureKind[] =>
+    chosen() === 'ring' ? defaultPictures(new Set(tabs())) : [chosen()]
+  return (
+    <>
+      <systemParts.Show>
+        {({ GroupBar }) => (
+          <GroupBar run={props.setup.run} group={props.group} close={props.close}>
+            <For each={tabs()}>
+              {(kind) => (
+                <Tab kind={kind} isChosen={kind === chosen()} choose={() => setWanted(kind)} />
+              )}
+            </For>
+          </GroupBar>
+        )}
+      </systemParts.Show>
+      <Stack kinds={shown()} setup={withinGroup(props.setup, props.group)} />
+    </>
+  )
 }
 
 function Tab(props: {
   kind: PictureKind | 'code'
-  isMain: boolean
   isChosen: boolean
+  choose: () => void
 }): JSX.Element {
-  const { view } = useApp()
   return (
     <button
       type="button"
       data-testid={`tab-${props.kind}`}
       aria-pressed={props.isChosen}
-      onClick={() => view.setPicture(props.isMain ? undefined : props.kind)}
+      onClick={() => props.choose()}
     >
       {props.kind === 'code' ? texts.sequence.codeTab : texts.pictures.kinds[props.kind]}
     </button>
   )
 }
 
-function Picture(props: { kind: PictureKind; setup: PictureSetup; isMain: boolean }): JSX.Element {
+interface StackProps {
+  setup: PictureSetup
+  /** Opens a group of the architecture. */
+  open?: ((group: string) => void) | undefined
+}
+
+function Stack(props: StackProps & { kinds: readonly PictureKind[] }): JSX.Element {
+  return (
+    <div class="stack" data-main={props.kinds[0]} data-with={props.kinds[1]}>
+      <For each={props.kinds}>
+        {(kind) => (
+          <Picture
+            kind={kind}
+            setup={props.setup}
+            isMain={kind === props.kinds[0]}
+            open={props.open}
+          />
+        )}
+      </For>
+    </div>
+  )
+}
+
+function Picture(props: StackProps & { kind: PictureKind; isMain: boolean }): JSX.Element {
   const { model, view, guide } = useApp()
   const { player } = model
   // Lanes and charts move with every frame. The other pictures change with events, and need fewer updates.
@@ -126,7 +222,14 @@ function Picture(props: { kind: PictureKind; setup: PictureSetup; isMain: boolea
       aria-label={texts.pictures.kinds[props.kind]}
       tabindex={props.kind === 'ring' ? undefined : 0}
     >
-      <Switch fallback={<Stage />}>
+      <Switch fallback={<Stage only={props.setup.group?.members} />}>
+        <Match when={props.kind === 'system'}>
+          <systemParts.Show>
+            {({ System }) => (
+              <System input={throttledInput()} open={(group) => props.open?.(group)} />
+            )}
+          </systemParts.Show>
+        </Match>
         <Match when={props.kind === 'lanes'}>
           <Lanes input={perFrameInput()} />
         </Match>

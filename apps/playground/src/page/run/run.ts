@@ -8,6 +8,7 @@ import type {
   SummaryChange,
 } from '../../session/protocol.ts'
 import type { Editing } from '../../session/experiment-protocol.ts'
+import type { SystemOutline } from '../../session/system.ts'
 import { Changes, ChangesByKey } from './changes.ts'
 import { ClientOperations } from './client-operations.ts'
 import { Flights } from './flights.ts'
@@ -31,6 +32,7 @@ export interface RunHeader {
   /** The lab's word for epochs, such as 'term'. */
   readonly epoch: string
   readonly speech?: RunVocabulary
+  readonly system?: SystemOutline
   /** Why this scenario cannot run live, although its lab can. */
   readonly notLive?: string
   readonly editing?: Editing

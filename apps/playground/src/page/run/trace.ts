@@ -1,5 +1,5 @@
 import type { Fact, NodeId, TraceKind } from '@lockstep/process'
-import type { Glyph } from '@lockstep/sim'
+import type { Glyph, RequestSpan } from '@lockstep/sim'
 import type { Rows } from '../../session/protocol.ts'
 import { countUpTo } from './changes.ts'
 
@@ -27,6 +27,8 @@ export class Trace {
   readonly value: number[] = []
   readonly glyphs: Map<number, Glyph> = new Map()
   readonly sentences: Sentence[] = []
+  /** The finished parts of requests, each with the row that reports it. */
+  readonly requestSpans: (RequestSpan & { readonly row: number })[] = []
 
   get length(): number {
     return this.at.length
@@ -54,6 +56,7 @@ export class Trace {
     for (const [row, glyph] of rows.glyphs) this.glyphs.set(row, glyph)
     for (const [row, text, fact] of rows.sentences)
       this.sentences.push({ row, text, ...(fact && { fact }) })
+    this.requestSpans.push(...(rows.requestSpans ?? []))
   }
 
   /** Forgets `row` and all rows after it. */
@@ -70,8 +73,10 @@ export class Trace {
     ])
       column.length = Math.min(column.length, row)
     for (const key of this.glyphs.keys()) if (key >= row) this.glyphs.delete(key)
-    const kept = this.sentences.findIndex((sentence) => sentence.row >= row)
-    if (kept >= 0) this.sentences.length = kept
+    for (const list of [this.sentences, this.requestSpans]) {
+      const kept = list.findIndex((one) => one.row >= row)
+      if (kept >= 0) list.length = kept
+    }
   }
 
   /** The last row that happened at or before a time; -1 before the first. */

@@ -43,7 +43,7 @@ export interface Curve {
   readonly to: Point
 }
 
-const ringMax = 9
+export const ringMax = 9
 const narrowPx = 480
 const clientRadius = 14
 /** The height that a client needs to have its name shown. */

@@ -10,7 +10,15 @@ import { drawLinks } from './draw-links.ts'
 import { drawNode } from './draw-nodes.ts'
 import { appearanceAt } from './appearance.ts'
 import { drawHighlights } from './draw-highlights.ts'
-import { isTangled, type Layout, layOut, lowered, type Point, type Space } from './geometry.ts'
+import {
+  isTangled,
+  type Layout,
+  layOut,
+  lowered,
+  type Point,
+  ringMax,
+  type Space,
+} from './geometry.ts'
 import type { Grouping } from './grouping.ts'
 import { fitCanvas } from './canvas.ts'
 import { type CanvasTheme, readCanvasTheme } from './canvas-theme.ts'
@@ -50,17 +58,20 @@ export class StageRenderer {
    * Places all participants again if the size or the participants have changed, and returns whether
    * that happened.
    */
-  arrange(run: Run, row: number, space: Space): boolean {
-    const clients = clientsAt(run, row)
-    const nodes = run.nodesAt(row)
+  arrange(run: Run, row: number, space: Space, only?: readonly NodeId[]): boolean {
+    const clients = only === undefined ? clientsAt(run, row) : []
+    const nodes = only ?? run.nodesAt(row)
     const { sites = {} } = run.header.scenario
     const hasLogs = run.logs.all.size > 0 && nodes.length > smallRingMax
     const key = JSON.stringify([nodes, clients, sites, hasLogs, space])
     if (key === this.#key) return false
     this.#key = key
     const ring = this.#ring(nodes, clients, space)
+    // A grid would split the groups of a composed lab.
+    const isGrouped =
+      Object.keys(sites).length > 0 || (run.header.system !== undefined && nodes.length > ringMax)
     const needsBoxes =
-      space.width > 0 && (Object.keys(sites).length > 0 || isTangled(ring, hasLogs))
+      space.width > 0 && only === undefined && (isGrouped || isTangled(ring, hasLogs))
     if (needsBoxes && loadedGroup === undefined) this.#loadGroup()
     this.grouping = needsBoxes ? loadedGroup?.(run, row, space) : undefined
     this.layout = this.grouping?.layout ?? ring

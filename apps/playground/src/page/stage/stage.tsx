@@ -1,3 +1,4 @@
+import type { NodeId } from '@lockstep/process'
 import { createEffect, createSignal, type JSX, on, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { Menu, type PositionedMenu } from '../parts/menu.tsx'
@@ -14,8 +15,8 @@ import type { PositionedTip, Tip } from './tooltip.tsx'
 /** The strip that `.members` takes, less the margin of the boxes. */
 const buttonStripPx = 26
 
-/** The participants and their messages, on a canvas below a DOM overlay. */
-export function Stage(): JSX.Element {
+/** The participants and their messages, on a canvas below a DOM overlay. `only` leaves out all others. */
+export function Stage(props: { only?: readonly NodeId[] | undefined }): JSX.Element {
   const { model, view, guide } = useApp()
   const renderer = new StageRenderer(() => model.frames.request())
   const [layout, setLayout] = createSignal<Layout>()
@@ -37,14 +38,16 @@ export function Stage(): JSX.Element {
   createEffect(() => {
     if (view.screen() !== 'lesson') void loadControls()
   })
-  createEffect(on(guide.targets, () => model.frames.request(), { defer: true }))
+  createEffect(
+    on([guide.targets, () => props.only?.join()], () => model.frames.request(), { defer: true }),
+  )
   createEffect(on([model.player.shown, controls], () => pointer.refresh(), { defer: true }))
   const paint = (canvas: HTMLCanvasElement): void => {
     const run = model.run()
     const { clientWidth: width, clientHeight: height } = canvas
     const top = hasMembersButton() ? buttonStripPx : 0
     const { row } = model.player.moment
-    if (run !== undefined && renderer.arrange(run, row, { width, height, top })) {
+    if (run !== undefined && renderer.arrange(run, row, { width, height, top }, props.only)) {
       setLayout(renderer.layout)
       setRegions(renderer.grouping?.regions ?? [])
     }

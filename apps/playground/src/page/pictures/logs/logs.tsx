@@ -5,13 +5,31 @@ import { useApp } from '../../app/context.ts'
 import { createNodeViews } from '../../app/node-views.ts'
 import { epochVariable } from '../../stage/canvas-theme.ts'
 import { translateName, texts } from '../../texts.ts'
+import { speakerOf } from '../../translate-run.ts'
+import { epochWordOf, logSetupsOf } from '../groups.ts'
 import { Participant } from '../participant.tsx'
 import type { PictureInput } from '../picture-input.ts'
 import { createSize } from '../size.ts'
 import { type LogCell, type LogLine, logTable } from './table.ts'
 
-/** The logs of all nodes below each other, with the index, epoch and value of each entry. */
+/** The logs of all nodes. A composed lab has a table for each group. */
 export function Logs(props: { input: PictureInput; isMain: boolean }): JSX.Element {
+  return (
+    <Index each={logSetupsOf(props.input)}>
+      {(input) => (
+        <>
+          <Show when={props.input.group === undefined && input().group}>
+            {(group) => <p class="logs-title">{speakerOf(input().run).say(group().title)}</p>}
+          </Show>
+          <Table input={input()} isMain={props.isMain} />
+        </>
+      )}
+    </Index>
+  )
+}
+
+/** Logs below each other, with the index, epoch and value of each entry. */
+function Table(props: { input: PictureInput; isMain: boolean }): JSX.Element {
   const { model } = useApp()
   const [size, watch] = createSize()
   const table = createMemo(() => logTable(props.input, size().width, props.isMain))
@@ -59,7 +77,7 @@ export function Logs(props: { input: PictureInput; isMain: boolean }): JSX.Eleme
         fallback={
           <p class="meta">
             {texts.pictures.logsHint(
-              translateName('epoch', props.input.run.header.epoch),
+              translateName('epoch', epochWordOf(props.input)),
               table().hasHidden,
             )}
           </p>

@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/process'
 import type { LogPointer, LogRow } from '@lockstep/sim'
 import { translateLabel, speakerOf } from '../../translate-run.ts'
 import { texts } from '../../texts.ts'
+import { epochWordOf } from '../groups.ts'
 import type { PictureInput } from '../picture-input.ts'
 import { type ParticipantInfo, participantInfoOf } from '../participant-info.ts'
 import { type Column, columnsWithout } from './columns.ts'
@@ -134,13 +135,13 @@ function routineOf(entries: readonly LogRow[], pinned: readonly number[]): reado
 }
 
 function contentOf(
-  { run }: PictureInput,
+  input: PictureInput,
   { epoch, label, short, text }: LogRow,
 ): Pick<LogCell, 'epoch' | 'stamp' | 'value'> {
   return {
     epoch,
-    stamp: label ?? `${run.header.epoch.charAt(0)}${epoch}`,
-    value: speakerOf(run).say(short ?? text),
+    stamp: label ?? `${epochWordOf(input).charAt(0)}${epoch}`,
+    value: speakerOf(input.run).say(short ?? text),
   }
 }
 

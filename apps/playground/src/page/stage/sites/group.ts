@@ -17,14 +17,17 @@ import {
   outageOf,
 } from './describe.ts'
 import { drawBox, drawCaption, drawLine, drawLineLabel } from './draw.ts'
+import { groupPicture } from './group-picture.ts'
 import { layOutPacked, layOutSites, type SiteLayout } from './layout.ts'
 import { extentOf, linksBetween, type Site, sitesAt } from './state.ts'
 import { siteTexts } from './texts.ts'
 
-/** Groups the participants by site. Without sites it packs them into the canvas. */
+/** Groups the participants by site, or else as their composed lab does. Without either it packs them into the canvas. */
 export function group(run: Run, row: number, space: Space): Grouping {
   const sites = sitesAt(run, row)
   if (sites.length > 0) return new SitePicture(sites, layOutSites(space, sites))
+  const { system } = run.header
+  if (system !== undefined) return groupPicture(run, row, space, system.groups)
   const all = { nodes: run.nodesAt(row), clients: clientsAt(run, row) }
   const layout = layOutPacked(space, all)
   return {

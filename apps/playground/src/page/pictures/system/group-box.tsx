@@ -1,0 +1,125 @@
+import type { GroupOutline } from '@lockstep/sim'
+import ChevronRight from 'lucide-solid/icons/chevron-right'
+import { createMemo, createSignal, Index, type JSX, Show } from 'solid-js'
+import { useApp } from '../../app/context.ts'
+import { Menu, type PositionedMenu } from '../../parts/menu.tsx'
+import { nodeLabelOf } from '../../stage/accessible-name.ts'
+import { epochVariable } from '../../stage/canvas-theme.ts'
+import { loadMenu } from '../../stage/load-controls.ts'
+import { texts } from '../../texts.ts'
+import { speakerOf } from '../../translate-run.ts'
+import type { PictureInput } from '../picture-input.ts'
+import { isEnsemble, type Member, membersOf, rowsReserved } from './parts.ts'
+import { systemTexts } from './texts.ts'
+
+/** The contents of a group's box: its title, which opens it, and its members. */
+export function GroupBox(props: {
+  input: PictureInput
+  group: GroupOutline
+  open: () => void
+}): JSX.Element {
+  const { model } = useApp()
+  const title = (): string => speakerOf(props.input.run).say(props.group.title)
+  const members = createMemo(() => membersOf(props.input, props.group))
+  // It depends on the rows of the run, and not on the moment.
+  const reserved = createMemo(() => ((run) => run && rowsReserved(run, props.group))(model.run()))
+  return (
+    <>
+      <button
+        type="button"
+        class="group-title"
+        title={systemTexts.open(title())}
+        onClick={() => props.open()}
+      >
+        <strong>{title()}</strong>
+        <ChevronRight size={14} />
+      </button>
+      <Show when={props.group.note}>
+        {(note) => <p class="group-note">{speakerOf(props.input.run).say(note())}</p>}
+      </Show>
+      <ul
+        class="group-members"
+        classList={{ ensemble: isEnsemble(props.input.run, props.group) }}
+        style={{ '--rows': reserved() }}
+      >
+        <Index each={members()}>
+          {(member) => (
+            <li>
+              <SmallNode member={member()} />
+              <Show when={!isEnsemble(props.input.run, props.group)}>
+                <Rows member={member()} />
+              </Show>
+            </li>
+          )}
+        </Index>
+      </ul>
+    </>
+  )
+}
+
+/** What a member holds, or else its state in a word. */
+function Rows(props: { member: Member }): JSX.Element {
+  const state = (): string => {
+    const { status, note, role } = props.member
+    return status === 'up' ? note || role : texts.pictures[status]
+  }
+  return (
+    <div class="member-rows">
+      <Index each={props.member.rows} fallback={<p>{state()}</p>}>
+        {(row) => (
+          <p classList={{ wrong: row().isWrong === true }} title={`${row().name} ${row().value}`}>
+            <span>{row().name}</span>
+            <b>{row().value}</b>
+          </p>
+        )}
+      </Index>
+    </div>
+  )
+}
+
+/** A click selects the node and opens its actions. */
+function SmallNode(props: { member: Member }): JSX.Element {
+  const { model, view, guide } = useApp()
+  const [menu, setMenu] = createSignal<PositionedMenu>()
+  const act = (event: MouseEvent & { readonly currentTarget: HTMLElement }): void => {
+    event.preventDefault()
+    const target = { kind: 'node', id: props.member.id } as const
+    model.select(target)
+    const { left: x, bottom: y } = event.currentTarget.getBoundingClientRect()
+    void loadMenu(model, view, target).then((offer) => setMenu(offer && { ...offer, x, y }))
+  }
+  const description = (): string =>
+    nodeLabelOf(props.member) + (props.member.isCutOff ? ` · ${texts.pictures.cutOff}` : '')
+  const isSelected = (): boolean => {
+    const selection = model.selection()
+    return selection?.kind === 'node' && selection.id === props.member.id
+  }
+  const colour = (): number | undefined =>
+    props.member.summary?.colour ?? props.member.summary?.epoch
+  return (
+    <>
+      <button
+        type="button"
+        class="small-node"
+        classList={{
+          selected: isSelected(),
+          highlighted: view.screen() === 'lesson' && guide.targets().includes(props.member.id),
+          'cut-off': props.member.isCutOff,
+        }}
+        data-node={props.member.id}
+        data-role={props.member.summary?.role ?? ''}
+        data-state={props.member.status}
+        data-shape={props.member.summary?.shape}
+        style={{ '--epoch': epochVariable(colour()) }}
+        aria-label={description()}
+        aria-haspopup="menu"
+        title={description()}
+        onClick={act}
+        onContextMenu={act}
+      >
+        {props.member.label}
+      </button>
+      <Show when={menu()}>{(at) => <Menu at={at()} close={() => setMenu(undefined)} />}</Show>
+    </>
+  )
+}

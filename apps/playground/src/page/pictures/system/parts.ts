@@ -1,0 +1,118 @@
+/** What the boxes and arrows of an architecture show at a moment. */
+import type { NodeId } from '@lockstep/process'
+import { finalReaderId, type GroupOutline, type Portrait } from '@lockstep/sim'
+import type { OperationCard } from '../../../session/protocol.ts'
+import type { Run } from '../../run/run.ts'
+import { appearanceAt, type NodeAppearance } from '../../stage/appearance.ts'
+import { speakerOf } from '../../translate-run.ts'
+import { type ShownRow, shownBox } from '../boxes/shown-box.ts'
+import type { PictureInput } from '../picture-input.ts'
+import { type Call, callsOf, clientsBox } from './layout.ts'
+
+/** A server in its group's box. */
+export interface Member extends NodeAppearance {
+  /** Fits into a small node; empty if nothing needs to tell it from others. */
+  readonly label: string
+  /** Whether it has no link to most of the other members. */
+  readonly isCutOff: boolean
+  readonly rows: readonly ShownRow[]
+}
+
+/** An arrow with the state of the links that it stands for. */
+export interface Arrow extends Call {
+  /** Whether a message other than a heartbeat is in flight, in either direction. */
+  readonly isBusy: boolean
+  readonly cut: 'none' | 'some' | 'all'
+}
+
+/** The rows of all members of a box. */
+const rowsMax = 4
+const labelMax = 3
+
+/** An ensemble shows only its nodes, because its replicas hold the same. */
+export function isEnsemble(run: Run, { members }: GroupOutline): boolean {
+  const hasLog = (id: NodeId): boolean => run.summaries.all.get(id)?.values[0]?.log !== undefined
+  return members.length > 2 || members.some(hasLog)
+}
+
+/** The most rows that a member ever shows. Its box keeps room for them, so that nothing moves while playing. */
+export function rowsReserved(run: Run, group: GroupOutline): number {
+  if (isEnsemble(run, group)) return 0
+  const countOf = ({ boxes = [] }: Portrait): number =>
+    boxes.reduce((sum, { rows }) => sum + rows.length, 0)
+  const most = group.members
+    .flatMap((id) => run.portraits.all.get(id)?.values ?? [])
+    .reduce((count, portrait) => Math.max(count, countOf(portrait)), 0)
+  return Math.min(most, rowsShown(group))
+}
+
+export function membersOf({ run, moment }: PictureInput, group: GroupOutline): readonly Member[] {
+  const { members } = group
+  const { row } = moment
+  const speaker = speakerOf(run)
+  return members.map((id) => {
+    const appearance = appearanceAt(run, id, moment)
+    // Before its first start a server is not down yet.
+    const status = appearance.summary === undefined ? 'up' : appearance.status
+    const boxes = isEnsemble(run, group) ? [] : (run.portraits.after(id, row)?.boxes ?? [])
+    const kept = boxes.filter(({ isDurable }) => isDurable === true || status !== 'down')
+    const unreachable = members.filter((peer) => isCut(run, id, peer, row))
+    return {
+      ...appearance,
+      status,
+      label: labelOf(id, members.length),
+      isCutOff: unreachable.length > (members.length - 1) / 2,
+      rows: kept.flatMap((box) => shownBox(speaker, box).rows).slice(0, rowsShown(group)),
+    }
+  })
+}
+
+export function arrowsOf(
+  { run, moment: { row } }: PictureInput,
+  groups: readonly GroupOutline[],
+): readonly Arrow[] {
+  const clients = run.header.clients.filter((id) => run.active.has(id) && id !== finalReaderId)
+  const idsOf = (name: string): readonly NodeId[] =>
+    name === clientsBox ? clients : (groups.find((one) => one.name === name)?.members ?? [])
+  const flying: (readonly NodeId[])[] = []
+  run.flights.inFlight(row, ({ from, to, glyph }) => {
+    if (glyph?.isQuiet !== true) flying.push([from, to])
+  })
+  return callsOf(groups).map((call) => {
+    const [callers, called] = [idsOf(call.from), idsOf(call.to)]
+    const cuts = callers.flatMap((one) => called.map((other) => isCut(run, one, other, row)))
+    return {
+      ...call,
+      isBusy: flying.some((ends) =>
+        [callers, called].every((side) => ends.some((id) => side.includes(id))),
+      ),
+      cut: !cuts.includes(true) ? 'none' : cuts.includes(false) ? 'some' : 'all',
+    }
+  })
+}
+
+/** The operations that have begun, in that order. The final reads are not part of the work. */
+export function begunOperations({ run, moment }: PictureInput): readonly OperationCard[] {
+  return run.operations.filter(
+    ({ client, invokedAt }) =>
+      moment.row >= 0 && invokedAt <= moment.at && run.clientOf(client) !== finalReaderId,
+  )
+}
+
+export function hasEnded({ endedAt }: OperationCard, at: number): boolean {
+  return endedAt !== undefined && endedAt <= at
+}
+
+function rowsShown({ members }: GroupOutline): number {
+  return Math.floor(rowsMax / members.length)
+}
+
+function isCut(run: Run, one: NodeId, other: NodeId, row: number): boolean {
+  return run.states.link(one, other, row).cut || run.states.link(other, one, row).cut
+}
+
+/** 'sentinel2' becomes 's2'. */
+function labelOf(id: NodeId, members: number): string {
+  if (id.length <= labelMax) return id
+  return members === 1 ? '' : id.charAt(0) + (/\d{1,2}$/.exec(id)?.[0] ?? id.charAt(1))
+}

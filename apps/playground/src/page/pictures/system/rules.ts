@@ -1,0 +1,34 @@
+import type { RuleVerdict } from '../../../session/system.ts'
+import { findingsOf } from '../../run/findings.ts'
+import { translateName } from '../../texts.ts'
+import { translateFact } from '../../translate-run.ts'
+import type { PictureInput } from '../picture-input.ts'
+import { systemTexts } from './texts.ts'
+
+/** A checker, and what it is known to say at a moment. */
+export interface Rule {
+  readonly name: string
+  readonly standing: keyof typeof systemTexts.standing
+  readonly text: string
+}
+
+/**
+ * A violation shows from its moment on, and any other verdict at the end of the run. A live cluster has no end,
+ * and shows its last check. `verdicts` is `undefined` until the run is judged.
+ */
+export function rulesAt(
+  { run, moment }: PictureInput,
+  verdicts: readonly RuleVerdict[] | undefined,
+): readonly Rule[] {
+  const isOver = run.header.world === 'live' || (verdicts && moment.row >= run.length - 1)
+  return (run.header.system?.rules ?? []).map((rule): Rule => {
+    const name = translateName('checker', rule)
+    const verdict = verdicts?.find((one) => one.rule === rule)
+    const [finding] = findingsOf(run, verdict === undefined ? [] : [verdict])
+    const isKnown = finding === undefined ? isOver : finding.row <= moment.row
+    if (verdict !== undefined && isKnown)
+      return { name, standing: verdict.is, text: translateFact(run, verdict) }
+    const standing = isKnown && run.header.world !== 'live' ? 'unchecked' : 'pending'
+    return { name, standing, text: systemTexts.standing[standing] }
+  })
+}

@@ -1,0 +1,61 @@
+import '../../styles/system.css'
+import { createEffect, createMemo, createSignal, type JSX, on, Show } from 'solid-js'
+import type { OperationCard } from '../../../session/protocol.ts'
+import { useApp } from '../../app/context.ts'
+import type { PictureInput } from '../picture-input.ts'
+import { Architecture } from './architecture.tsx'
+import { RequestCard } from './request-card.tsx'
+import { RulesCard } from './rules-card.tsx'
+import { rulesAt } from './rules.ts'
+import { latestOf, requestsAt, waterfallOf } from './waterfall.ts'
+
+export { GroupBar } from './group-bar.tsx'
+
+/** A composed lab's architecture, beside its rules and the way of one request. */
+export function System(props: { input: PictureInput; open: (group: string) => void }): JSX.Element {
+  const { model } = useApp()
+  // The request stays when the user selects a node, for example to crash it.
+  const [pinnedId, setPinnedId] = createSignal<number>()
+  createEffect(
+    on(model.selection, (selection) => {
+      if (selection === undefined || selection.kind === 'operation') setPinnedId(selection?.id)
+    }),
+  )
+  const follow = (operation: OperationCard | undefined): void => {
+    setPinnedId(operation?.id)
+    model.select(operation && { kind: 'operation', id: operation.id })
+  }
+  // An edit brings equal groups as new objects. The boxes must stay, because one may have the focus.
+  const groups = createMemo(() => props.input.run.header.system?.groups ?? [], [], {
+    equals: (a, b) => a === b || JSON.stringify(a) === JSON.stringify(b),
+  })
+  const requests = createMemo(() => requestsAt(props.input))
+  const pinned = (): OperationCard | undefined => requests().find(({ id }) => id === pinnedId())
+  const waterfall = createMemo(() => {
+    const operation = pinned() ?? latestOf(props.input, requests())
+    return operation && waterfallOf(props.input, operation)
+  })
+  const rules = createMemo(() => rulesAt(props.input, model.recording.judged()?.verdicts))
+  return (
+    <div class="system" data-testid="system">
+      <Architecture
+        input={props.input}
+        groups={groups()}
+        bars={waterfall()?.bars ?? []}
+        open={props.open}
+      />
+      <div class="system-side">
+        <Show when={rules().length > 0}>
+          <RulesCard rules={rules()} />
+        </Show>
+        <RequestCard
+          input={props.input}
+          requests={requests()}
+          waterfall={waterfall()}
+          isPinned={pinned() !== undefined}
+          follow={follow}
+        />
+      </div>
+    </div>
+  )
+}

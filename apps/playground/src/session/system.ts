@@ -1,0 +1,45 @@
+import type { Verdict } from '@lockstep/process'
+import {
+  type GroupOutline,
+  type Lab,
+  type Label,
+  labFor,
+  type ResolvedScenario,
+} from '@lockstep/sim'
+
+/** What the picture of a composed lab's architecture needs to know of a run. */
+export interface SystemOutline {
+  readonly groups: readonly GroupOutline[]
+  readonly clientsTitle?: Label
+  /** The roles that faults can target in this run, as in `@zookeeper-leader`. */
+  readonly roles: readonly string[]
+  /** The names of the lab's checkers. */
+  readonly rules: readonly string[]
+}
+
+/** A verdict that holds does not name its checker, so those of a composed lab get the name as `rule`. */
+export type RuleVerdict = Verdict & { readonly rule?: string }
+
+/** The part of the message `opened` that only a composed lab has. */
+export function systemOf(lab: Lab, scenario: ResolvedScenario): { system?: SystemOutline } {
+  if (lab.groups === undefined) return {}
+  const { roles, judges, views } = labFor(lab, scenario)
+  const { clientsTitle } = views
+  const rules = judges.map(({ name }) => name)
+  return {
+    system: { groups: lab.groups(scenario), ...(clientsTitle && { clientsTitle }), roles, rules },
+  }
+}
+
+/** The same lab. If it is a composed one, its checkers return `RuleVerdict`s. */
+export function withNamedRules(lab: Lab): Lab {
+  if (lab.groups === undefined) return lab
+  const judges = lab.judges.map((checker): Lab['judges'][number] => ({
+    ...checker,
+    judge: (history): RuleVerdict | undefined => {
+      const verdict = checker.judge(history)
+      return verdict && { ...verdict, rule: checker.name }
+    },
+  }))
+  return { ...lab, judges }
+}

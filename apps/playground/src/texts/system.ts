@@ -1,0 +1,37 @@
+import { numbersIn } from './numbers.ts'
+
+const { count } = numbersIn('en')
+
+/** The UI strings of the picture of a composed system. */
+export const system = {
+  architecture: 'Architecture',
+  clients: 'Clients',
+  answered: (n: number) => `${count.format(n)} finished`,
+  waiting: (n: number) => `${count.format(n)} waiting`,
+  open: (group: string) => `Open ${group}`,
+  back: 'System',
+  lesson: 'Lesson',
+  lessonOn: (part: string) => `Open the lesson on ${part}`,
+  calls: (from: string, to: string) => `${from} calls ${to}`,
+  cut: {
+    some: (from: string, to: string) => `Some links between ${from} and ${to} are cut`,
+    all: (from: string, to: string) => `${from} is cut off from ${to}`,
+  },
+  rules: 'Rules',
+  standing: {
+    holds: 'holds',
+    violated: 'violated',
+    unknown: 'undecided',
+    pending: 'at the end',
+    unchecked: 'nothing to check',
+  },
+  request: 'One request',
+  noRequest: 'Play the run to follow a request through all parts.',
+  noSpans: 'No part of it has finished yet.',
+  running: 'in progress',
+  previous: 'Previous request',
+  next: 'Next request',
+  slowest: 'Slowest',
+  latest: 'Latest',
+  evidence: 'In the violation',
+}
