@@ -24,8 +24,8 @@ import type {
   TokenRefused,
   Written,
 } from './messages.ts'
-import { databaseId } from './participants.ts'
-import { OfficeStore } from './redis/office-store.ts'
+import { databaseId, redisLayout } from './participants.ts'
+import { connectRedisLocks, type RedisConnection } from './redis/connect.ts'
 import { isBook } from './request-schemas.ts'
 import { type Attempt, ObservedStore } from './observed-store.ts'
 
@@ -53,7 +53,7 @@ export class BoxOffice implements Process {
   readonly #context: Context
   readonly #config: LockLabConfig
   readonly #port: ProcessPort
-  readonly #redis: OfficeStore | undefined
+  readonly #redis: RedisConnection | undefined
   readonly #observed: ObservedStore
   readonly #locks: StoredLocks
   /** The locks of the sales in progress. */
@@ -66,7 +66,10 @@ export class BoxOffice implements Process {
     this.#context = context
     this.#config = config
     this.#port = new ProcessPort(context)
-    this.#redis = config.store === 'redis' ? new OfficeStore(this.#port, config) : undefined
+    this.#redis =
+      config.store === 'redis'
+        ? connectRedisLocks(this.#port, redisLayout(config.masters), config)
+        : undefined
     this.#observed = new ObservedStore(this.#redis?.store ?? this.#queues(rules), context)
     this.#locks = new StoredLocks(
       {

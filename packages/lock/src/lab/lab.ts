@@ -1,6 +1,5 @@
 import type { Build, Context } from '@lockstep/process'
 import {
-  brokenContext,
   defineLab,
   type Lab,
   nodeIds,
@@ -20,10 +19,8 @@ import { judges } from './judges.ts'
 import { glyph } from './labels.ts'
 import { name as nameOf, portrait } from './portraits.ts'
 import { report } from './reports.ts'
-import { databaseId, memberIds, redisIds, replicaId } from './participants.ts'
-import type { KeyState } from './redis/redis-data.ts'
-import { RedisReplica } from './redis/redis-replica.ts'
-import { RedisServer } from './redis/redis-server.ts'
+import { databaseId, memberIds, redisId, redisIds, replicaId } from './participants.ts'
+import { redisService } from './redis/redis-server.ts'
 import { configSchema, operationSchema } from './schemas.ts'
 import { SeatDatabase, type SeatRow } from './seat-database.ts'
 import { settings } from './settings.ts'
@@ -43,11 +40,13 @@ import {
   runClient,
 } from './work.ts'
 
-type RedisContext = Context<never, readonly KeyState[], readonly KeyState[]>
-
-/** A context whose sends do not wait for the disk. */
-const withoutSyncWait = (context: RedisContext): RedisContext =>
-  brokenContext(context, { sendOnceSynced: (to, message) => context.send(to, message) })
+export {
+  connectRedisLocks,
+  type RedisConnection,
+  type RedisConnectionOptions,
+} from './redis/connect.ts'
+export { redisGroup, type RedisGroupOptions } from './redis/group.ts'
+export type { RedisLayout } from './redis/layout.ts'
 
 function lockServers(config: LockLabConfig, rules: LabRules): readonly ServerDefinition[] {
   if (config.store !== 'redis') {
@@ -55,16 +54,13 @@ function lockServers(config: LockLabConfig, rules: LabRules): readonly ServerDef
     const build = (config.store === 'raft' ? raftMember : treeMember)(ids, Math.floor(config.ttlMs))
     return ids.map((id) => ({ id, is: 'service', build }))
   }
-  const redis: Build<never, readonly KeyState[], readonly KeyState[]> = (context) =>
-    new RedisServer(rules.answersEarly ? withoutSyncWait(context) : context, {
-      scripts: rules.scripts,
-      isDurable: config.masters === 1,
-      replica: config.hasReplica ? replicaId : undefined,
-    })
-  const replica: typeof redis = (context) => new RedisReplica(context)
+  const { scripts, answersEarly } = rules
+  const master = { scripts, answersEarly, isDurable: config.masters === 1 }
+  if (!config.hasReplica) return redisIds(config.masters).map((id) => redisService(id, master))
+  const pair = { role: 'master', peer: replicaId } as const
   return [
-    ...redisIds(config.masters).map((id) => ({ id, is: 'service', build: redis }) as const),
-    ...(config.hasReplica ? [{ id: replicaId, is: 'service', build: replica } as const] : []),
+    ...redisIds(config.masters).map((id) => redisService(id, { ...master, pair })),
+    redisService(replicaId, { scripts, isDurable: true, pair: { role: 'replica', peer: redisId } }),
   ]
 }
 

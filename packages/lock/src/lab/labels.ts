@@ -23,6 +23,7 @@ const glyphs: Glyphs<LabMessage> = {
   },
   Wait: () => glyphOf('triangle', 'WAIT'),
   Waited: () => glyphOf('triangle', { say: 'replicated' }),
+  ReadOnly: () => glyphOf('triangle', 'READONLY'),
   Copy: () => glyphOf('diamond', { say: 'replicate' }),
   Copied: () => glyphOf('diamond', 'ACK'),
   Read: () => glyphOf('square', { say: 'read' }),

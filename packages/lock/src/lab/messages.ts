@@ -37,6 +37,8 @@ export type Write = Request<'Write', { show: Show; token: number; sold: number }
 export type EvalReply = Response<'Evaled', { answer: readonly string[]; run: number }>
 export type Subscribed = Response<'Subscribed', { run: number }>
 export type Waited = Response<'Waited'>
+/** A replica's response to a client. */
+export type ReadOnly = Response<'ReadOnly'>
 
 /** A full snapshot for the replica, numbered within the master's incarnation (`run`). */
 export interface Copy extends Message {
@@ -86,6 +88,7 @@ export type LabMessage =
   | Published
   | Wait
   | Waited
+  | ReadOnly
   | Copy
   | Copied
   | Read

@@ -84,7 +84,8 @@ function ofDatabase({ rows, lastSales, checksTokens }: SeatView): Portrait {
   }
 }
 
-function ofRedis({ locks, ttlMs, isDurable }: RedisView): Portrait {
+function ofRedis({ locks, ttlMs, isDurable, role, hasNewRole }: RedisView): Portrait {
+  const roles = hasNewRole ? [{ key: `now-${role}`, label: { say: `now-${role}` } }] : []
   const rows = locks.flatMap(({ resource, holders, waiting }) => [
     ...holders.map((node) => ({
       name: `lock:${resource}`,
@@ -94,7 +95,7 @@ function ofRedis({ locks, ttlMs, isDurable }: RedisView): Portrait {
     ...waiting.map((node) => ({ name: { say: 'name', node }, note: { say: 'waits' }, depth: 1 })),
   ])
   return {
-    spans: locks.flatMap((lock) => storeSpans(lock, ttlMs)),
+    spans: [...roles, ...locks.flatMap((lock) => storeSpans(lock, ttlMs))],
     boxes: [{ title: { say: 'keys' }, rows, isDurable }],
   }
 }

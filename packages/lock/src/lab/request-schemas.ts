@@ -1,5 +1,5 @@
 /** Validates requests to the lab's servers, which ignore everything else. */
-import type { Message } from '@lockstep/process'
+import type { Message, NodeId } from '@lockstep/process'
 import * as v from 'valibot'
 import {
   type Book,
@@ -14,7 +14,12 @@ import {
 } from './messages.ts'
 
 type Guard<Known extends Message> = (message: Message) => message is Known
-type RedisRequest = Eval | Subscribe | Wait | Copied
+/** The commands by which Sentinel and a new replica manage a server. */
+type Management =
+  | { readonly type: 'Ping'; readonly id: number }
+  | { readonly type: 'ReplicaOf'; readonly id: number; readonly master?: NodeId }
+  | { readonly type: 'Psync' }
+type RedisRequest = Eval | Subscribe | Wait | Copy | Copied | Management
 
 const textLengthMax = 1_000
 const id = v.number()
@@ -54,11 +59,10 @@ export const isRedisRequest: Guard<RedisRequest> = oneOf<RedisRequest>({
   }),
   Subscribe: v.object({ id, channel: text }),
   Wait: v.object({ id }),
+  Ping: v.object({ id }),
+  ReplicaOf: v.object({ id, master: v.exactOptional(text) }),
+  Psync: v.object({}),
   Copied: v.object({ run: whole, number: whole }),
-})
-
-/** Whether a replica understands a message. */
-export const isCopy: Guard<Copy> = oneOf<Copy>({
   Copy: v.object({
     run: whole,
     number: whole,

@@ -58,7 +58,13 @@ export function summary(view: unknown): Summary {
         ...(one.isLeader && english.noted({ say: 'note-leader' })),
       }
     case 'redis':
-      return { shape: 'drum', role: 'Redis', epoch: 0, note: '' }
+      return {
+        shape: 'drum',
+        role: 'Redis',
+        epoch: 0,
+        note: '',
+        ...(one.role && english.noted({ say: `note-${one.role}` })),
+      }
     case 'database': {
       const sold = one.rows.reduce((sum, row) => sum + row.sold, 0)
       return {

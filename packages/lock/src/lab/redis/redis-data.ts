@@ -63,6 +63,12 @@ export class RedisData {
     return [...this.#states.values()]
   }
 
+  /** Replaces all keys by a master's snapshot. */
+  replace(states: readonly KeyState[]): void {
+    this.#states.clear()
+    this.restore(states)
+  }
+
   /** Loads keys from a log or snapshot. */
   restore(states: readonly KeyState[]): void {
     for (const state of states) this.#states.set(state.key, state)

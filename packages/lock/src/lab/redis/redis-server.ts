@@ -1,32 +1,66 @@
-import type {
-  Context,
-  Message,
-  Milliseconds,
-  NodeId,
-  Process,
-  RecoveredState,
+import {
+  type Context,
+  type Message,
+  type Milliseconds,
+  type NodeId,
+  type Process,
+  type RecoveredState,
+  unreachable,
 } from '@lockstep/process'
+import { brokenContext, type ServerDefinition } from '@lockstep/sim'
 import type { LockScripts } from '../../redis/scripts.ts'
-import type { Copy, Eval, EvalReply, Published, Subscribed, Waited } from '../messages.ts'
+import type {
+  Copied,
+  Copy,
+  Eval,
+  EvalReply,
+  Published,
+  ReadOnly,
+  Subscribe,
+  Subscribed,
+  Wait,
+  Waited,
+} from '../messages.ts'
 import { isRedisRequest } from '../request-schemas.ts'
+import { replyTo } from '../textbook/commands.ts'
 import { ReplicationTracker } from './replication-tracker.ts'
 import type { KeyState } from './redis-data.ts'
 import { type LockView, lockViews } from './lock-views.ts'
 import { SimRedis } from './sim-redis.ts'
 
+type States = readonly KeyState[]
+type RedisContext = Context<Message, States, States>
+type Role = 'master' | 'replica'
+
 /** The log is replaced by a snapshot after this many entries. */
 const entriesMax = 1_000
 
 /** A server's configuration and scripts. */
-export interface RedisSettings {
+interface RedisSettings {
   readonly scripts: LockScripts
   /**
    * Whether every script's changes are persisted. The server then responds once they are durable, as with
    * `appendfsync always`. Otherwise it forgets everything in a crash.
    */
   readonly isDurable: boolean
-  /** Gets a copy of all data after each change. The server does not wait for it. */
-  readonly replica: NodeId | undefined
+  /**
+   * Its role at each start, and the other server. A master sends a copy of all data after each change, and does
+   * not wait for it.
+   */
+  readonly pair?: { readonly role: Role; readonly peer: NodeId }
+  /** Whether it responds before its disk has synced. */
+  readonly answersEarly?: boolean
+}
+
+/** A Redis server, as a participant. */
+export function redisService(id: NodeId, settings: RedisSettings): ServerDefinition {
+  const build = (context: RedisContext): RedisServer =>
+    new RedisServer(settings.answersEarly ? withoutSyncWait(context) : context, settings)
+  return { id, is: 'service', build }
+}
+
+function withoutSyncWait(context: RedisContext): RedisContext {
+  return brokenContext(context, { sendOnceSynced: (to, message) => context.send(to, message) })
 }
 
 /** The key that an operator sets on a new Redlock master, to declare that it has no earlier locks. */
@@ -36,27 +70,31 @@ const bootstrapKey: KeyState = {
   untilMs: null,
 }
 
-/** A Redis server that runs the scripts of the locks. */
-export class RedisServer implements Process<Message, readonly KeyState[], readonly KeyState[]> {
-  readonly #context: Context<Message, readonly KeyState[], readonly KeyState[]>
+/** Real clocks do not agree to the microsecond. Without this, both servers of a pair could read the same token. */
+const replicaOffsetMs: Milliseconds = 0.5
+
+/** A Redis server that runs the scripts of the locks, or keeps its master's latest snapshot. */
+class RedisServer implements Process<Message, States, States> {
+  readonly #context: RedisContext
   readonly #settings: RedisSettings
   readonly #redis: SimRedis
   /** The channel of each client that has one. */
   readonly #channels = new Map<NodeId, string>()
+  readonly #replication = new ReplicationTracker()
+  #role: Role
+  #newest: Pick<Copy, 'run' | 'number'> = { run: 0, number: 0 }
   #entries = 0
   #ttlMs: Milliseconds | undefined
-  readonly #replication = new ReplicationTracker()
 
-  constructor(
-    context: Context<Message, readonly KeyState[], readonly KeyState[]>,
-    settings: RedisSettings,
-  ) {
+  constructor(context: RedisContext, settings: RedisSettings) {
     this.#context = context
     this.#settings = settings
-    this.#redis = new SimRedis(() => context.wall(), context.incarnation)
+    this.#role = settings.pair?.role ?? 'master'
+    const offsetMs = this.#role === 'replica' ? replicaOffsetMs : 0
+    this.#redis = new SimRedis(() => context.wall() + offsetMs, context.incarnation)
   }
 
-  start({ snapshot, entries }: RecoveredState<readonly KeyState[], readonly KeyState[]>): void {
+  start({ snapshot, entries }: RecoveredState<States, States>): void {
     if (this.#context.incarnation === 1) this.#redis.restore([bootstrapKey])
     this.#redis.restore(snapshot ?? [])
     for (const changes of entries) this.#redis.restore(changes)
@@ -64,18 +102,26 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
 
   receive(from: NodeId, message: Message): void {
     if (!isRedisRequest(message)) return
-    if (message.type === 'Eval') return this.#eval(from, message)
-    if (message.type === 'Wait') this.#replication.wait(from, message.id)
-    if (message.type === 'Copied' && message.run === this.#run)
-      this.#replication.acknowledge(message.number)
-    for (const { client, id: re } of this.#replication.takeDone()) {
-      const waited: Waited = { type: 'Waited', re }
-      this.#context.send(client, waited)
+    switch (message.type) {
+      case 'Ping':
+        return this.#context.send(from, replyTo(message, this.#role))
+      case 'ReplicaOf':
+        this.#onReplicaOf(message.master)
+        return this.#context.send(from, replyTo(message, 'OK'))
+      case 'Psync':
+        return this.#replicate()
+      case 'Copy':
+        return this.#onCopy(from, message)
+      case 'Copied':
+        if (message.run === this.#run) this.#replication.acknowledge(message.number)
+        return this.#endWaits()
+      case 'Eval':
+      case 'Subscribe':
+      case 'Wait':
+        return this.#onClient(from, message)
+      default:
+        return unreachable(message)
     }
-    if (message.type !== 'Subscribe') return
-    this.#channels.set(from, message.channel)
-    const subscribed: Subscribed = { type: 'Subscribed', re: message.id, run: this.#run }
-    this.#context.send(from, subscribed)
   }
 
   timeout(): void {
@@ -84,7 +130,9 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
 
   view(): RedisView {
     const locks = lockViews(this.#redis.all(), this.#context.wall())
-    return { is: 'redis', locks, isDurable: this.#settings.isDurable, ttlMs: this.#ttlMs }
+    const { isDurable, pair } = this.#settings
+    const roles = pair && { role: this.#role, hasNewRole: this.#role !== pair.role }
+    return { is: 'redis', locks, isDurable, ttlMs: this.#ttlMs, ...roles }
   }
 
   /** The server's `run_id`, which changes at each restart. */
@@ -92,16 +140,63 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
     return this.#context.incarnation
   }
 
+  #onClient(from: NodeId, request: Eval | Subscribe | Wait): void {
+    if (this.#role === 'replica') {
+      const refusal: ReadOnly = { type: 'ReadOnly', re: request.id }
+      this.#context.send(from, refusal)
+    } else if (request.type === 'Eval') this.#eval(from, request)
+    else if (request.type === 'Wait') {
+      this.#replication.wait(from, request.id)
+      this.#endWaits()
+    } else {
+      this.#channels.set(from, request.channel)
+      const subscribed: Subscribed = { type: 'Subscribed', re: request.id, run: this.#run }
+      this.#context.send(from, subscribed)
+    }
+  }
+
+  #onReplicaOf(master: NodeId | undefined): void {
+    const role = master === undefined ? 'master' : 'replica'
+    if (role === this.#role) return
+    this.#role = role
+    this.#context.mark(role === 'master' ? 'was promoted' : 'became a replica')
+    // If this is lost, the master's next change brings all its data.
+    if (master !== undefined) this.#context.send(master, { type: 'Psync' })
+  }
+
+  #onCopy(from: NodeId, { run, number, states }: Copy): void {
+    if (this.#role === 'master') return
+    const { run: lastRun, number: last } = this.#newest
+    if (run > lastRun || (run === lastRun && number > last)) {
+      this.#newest = { run, number }
+      this.#redis.replace(states)
+      this.#context.compact(states, this.#context.append([]) + 1)
+    }
+    const copied: Copied = { type: 'Copied', run, number }
+    this.#context.sendOnceSynced(from, copied)
+  }
+
+  #replicate(): void {
+    const { pair } = this.#settings
+    if (pair === undefined || this.#role === 'replica') return
+    const number = this.#replication.next()
+    const copy: Copy = { type: 'Copy', run: this.#run, number, states: this.#redis.all() }
+    this.#context.send(pair.peer, copy)
+  }
+
+  #endWaits(): void {
+    for (const { client, id: re } of this.#replication.takeDone()) {
+      const waited: Waited = { type: 'Waited', re }
+      this.#context.send(client, waited)
+    }
+  }
+
   #eval(from: NodeId, { id, script, keys, values }: Eval): void {
-    const { scripts, isDurable, replica } = this.#settings
+    const { scripts, isDurable } = this.#settings
     const { answer, changes, published } = this.#redis.eval(scripts[script], keys, values)
     if (script === 'ask') this.#ttlMs = Number(values[1])
     if (isDurable && changes.length > 0) this.#persist(changes)
-    if (replica !== undefined && changes.length > 0) {
-      const number = this.#replication.next()
-      const copy: Copy = { type: 'Copy', run: this.#run, number, states: this.#redis.all() }
-      this.#context.send(replica, copy)
-    }
+    if (changes.length > 0) this.#replicate()
     for (const { channel, text } of published) {
       const message: Published = { type: 'Published', channel, text }
       for (const [client, own] of this.#channels) {
@@ -112,7 +207,7 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
     this.#context.sendOnceSynced(from, evalReply)
   }
 
-  #persist(changes: readonly KeyState[]): void {
+  #persist(changes: States): void {
     const position = this.#context.append(changes)
     if (++this.#entries < entriesMax) return
     this.#entries = 0
@@ -127,4 +222,8 @@ export interface RedisView {
   readonly isDurable: boolean
   /** The time to live of the latest request. */
   readonly ttlMs?: Milliseconds | undefined
+  /** Its role, if it is one of a pair. */
+  readonly role?: Role
+  /** Whether Sentinel has changed that role. */
+  readonly hasNewRole?: boolean
 }

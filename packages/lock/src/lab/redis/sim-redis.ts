@@ -45,6 +45,10 @@ export class SimRedis {
   restore(states: readonly KeyState[]): void {
     this.#data.restore(states)
   }
+
+  replace(states: readonly KeyState[]): void {
+    this.#data.replace(states)
+  }
 }
 
 function stringsOf(response: RedisReply): readonly string[] {

@@ -14,24 +14,32 @@ export interface SentinelView {
   readonly is: 'sentinel'
   /** Whether the master has missed a `PING`. */
   readonly suspects: boolean
+  readonly master: NodeId
 }
 
-const pingMs: Milliseconds = 40
-/** Sentinel's `down-after-milliseconds`. */
-const downAfterMs: Milliseconds = 120
+/** The master is down after it has missed this many `PING`s in a row. */
+const missedMax = 3
 
 /** Watches a master, promotes its replica if it stays silent, and tells clients which one is the master. */
 export class Sentinel implements Process<Message, NodeId, never> {
   readonly leavesPromises = true
   readonly #context: Context<Message, NodeId, never>
   readonly #port: ProcessPort
+  readonly #pingMs: Milliseconds
   #master: NodeId
   #replica: NodeId
   #missed = 0
 
-  constructor(context: Context<Message, NodeId, never>, master: NodeId, replica: NodeId) {
+  /** `downAfterMs` is Sentinel's `down-after-milliseconds`. */
+  constructor(
+    context: Context<Message, NodeId, never>,
+    master: NodeId,
+    replica: NodeId,
+    downAfterMs: Milliseconds,
+  ) {
     this.#context = context
     this.#port = new ProcessPort(context)
+    this.#pingMs = downAfterMs / missedMax
     this.#master = master
     this.#replica = replica
   }
@@ -51,7 +59,7 @@ export class Sentinel implements Process<Message, NodeId, never> {
   }
 
   view(): SentinelView {
-    return { is: 'sentinel', suspects: this.#missed > 0 }
+    return { is: 'sentinel', suspects: this.#missed > 0, master: this.#master }
   }
 
   async #monitor(): Promise<void> {
@@ -60,10 +68,10 @@ export class Sentinel implements Process<Message, NodeId, never> {
       const [master, replica] = await Promise.all([
         ping(this.#master),
         ping(this.#replica),
-        this.#port.sleep(pingMs),
+        this.#port.sleep(this.#pingMs),
       ])
       this.#missed = master === undefined ? this.#missed + 1 : 0
-      if (this.#missed * pingMs >= downAfterMs && replica !== undefined) await this.#failOver()
+      if (this.#missed >= missedMax && replica !== undefined) await this.#failOver()
       // A restarted server reverts to its initial role.
       else if (master === 'replica') await this.#call(this.#master, { type: 'ReplicaOf' })
       else if (master === 'master' && replica === 'master')
@@ -86,6 +94,7 @@ export class Sentinel implements Process<Message, NodeId, never> {
   }
 
   async #call(server: NodeId, command: Command): Promise<string | undefined> {
-    return ((await this.#port.call(server, command, pingMs)) as CommandReply | undefined)?.text
+    return ((await this.#port.call(server, command, this.#pingMs)) as CommandReply | undefined)
+      ?.text
   }
 }

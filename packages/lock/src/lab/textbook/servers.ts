@@ -7,6 +7,9 @@ import { PlainOffice } from './plain-office.ts'
 import { PlainRedis } from './plain-redis.ts'
 import { Sentinel } from './sentinel.ts'
 
+/** Short, so that a lesson's failover fits within a lock's TTL. */
+const downAfterMs = 120
+
 function service(id: string, build: ServerDefinition['build']): ServerDefinition {
   return { id, is: 'service', build }
 }
@@ -16,7 +19,7 @@ export function textbookServers(nodes: number, config: LockLabConfig): readonly 
   const office: ServerDefinition['build'] = (context) => new PlainOffice(context, config)
   const failover = [
     service(replicaId, (context) => new PlainRedis(context, false, 'redis')),
-    service(sentinelId, (context) => new Sentinel(context, 'redis', replicaId)),
+    service(sentinelId, (context) => new Sentinel(context, 'redis', replicaId, downAfterMs)),
   ]
   return [
     ...nodeIds(nodes).map((id) => ({ id, build: office })),

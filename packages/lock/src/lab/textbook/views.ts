@@ -78,6 +78,7 @@ export function textbookPortrait(view: TextbookView): Portrait {
 }
 
 export function textbookSummary(view: TextbookView): Summary {
+  if (view.is === 'sentinel') return { shape: 'drum', role: 'Sentinel', epoch: 0, note: '' }
   if (view.is !== 'plain office') return { shape: 'drum', role: 'Redis', epoch: 0, note: '' }
   const look = { epoch: 0, colour: colourOf(view.id), note: '' }
   if (view.locks.length > 0) return { ...look, shape: 'circle', role: 'selling' }

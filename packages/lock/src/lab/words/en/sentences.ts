@@ -93,6 +93,8 @@ export const sentences: Sentences = {
 
   // Operations, notes and errors.
   'note-leader': 'leader',
+  'note-master': 'master',
+  'note-replica': 'replica',
   'note-sold': '{n} sold',
   'note-token': 'token {n}',
   'why-timeout': 'others had the lock for too long',

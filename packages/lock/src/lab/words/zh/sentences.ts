@@ -93,6 +93,8 @@ export const sentences: Sentences = {
 
   // Operations, notes and errors.
   'note-leader': 'Leader',
+  'note-master': '主节点',
+  'note-replica': '从节点',
   'note-sold': '已售 {n}',
   'note-token': '令牌 {n}',
   'why-timeout': '别的程序占用锁的时间太长',

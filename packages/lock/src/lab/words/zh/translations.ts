@@ -33,6 +33,7 @@ export const translations: Sentences = {
   'role.idle': '空闲',
   'role.database': '数据库',
   'role.Redis': 'Redis',
+  'role.Sentinel': '哨兵',
   'role.ZooKeeper': 'ZooKeeper',
   'role.Raft': 'Raft',
   'checker.exclusion': '互斥',

@@ -1,0 +1,14 @@
+import type { NodeId } from '@lockstep/process'
+
+/** The Redis servers that keep a system's locks, by name. */
+export type RedisLayout =
+  /** One server, which syncs every change to its disk before it responds. */
+  | { readonly topology: 'single'; readonly server: NodeId }
+  /** Two such servers with asynchronous replication, and a Sentinel that fails over between them. */
+  | {
+      readonly topology: 'sentinel'
+      readonly servers: readonly [master: NodeId, replica: NodeId]
+      readonly sentinel: NodeId
+    }
+  /** Independent masters, which keep their data in memory. */
+  | { readonly topology: 'redlock'; readonly masters: readonly NodeId[] }
