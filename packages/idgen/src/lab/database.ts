@@ -63,7 +63,7 @@ export class Database implements Process<Message, DatabaseEntry> {
 
   constructor(
     context: Context<Message, DatabaseEntry>,
-    { step, commits = 'synchronous' }: IdLabConfig,
+    { step, commits = 'synchronous' }: Pick<IdLabConfig, 'step' | 'commits'>,
     rules: DatabaseRules,
   ) {
     this.#context = context

@@ -17,7 +17,7 @@ import { IdError } from '../id-error.ts'
 import type { IdObserver } from '../observer.ts'
 import { RedisSequence } from '../redis/redis-sequence.ts'
 import { SegmentIds } from '../segment/segment-ids.ts'
-import type { Segment } from '../segment/segment-store.ts'
+import type { Segment, SegmentStore } from '../segment/segment-store.ts'
 import type { ClockBack } from '../snowflake/clock-back.ts'
 import { Snowflake } from '../snowflake/snowflake.ts'
 import { UuidV4 } from '../uuid/v4.ts'
@@ -29,7 +29,13 @@ import type { IssuedIds } from './issued-ids.ts'
 import { layoutOf } from './layout.ts'
 import { refusals, waits } from './marks.ts'
 import type { IssuedBatch, IdKind, Insert, Inserted, Next, NextReply } from './messages.ts'
-import { insertKeys, RemoteFloor, RemoteLeases, RemoteRedis, RemoteStore } from './remote-stores.ts'
+import {
+  connectCheckedDatabase,
+  connectCounterRedis,
+  insertKeys,
+  redisId,
+  RemoteLeases,
+} from './remote-stores.ts'
 import { ServerChecks } from './store-rules.ts'
 import { replacedRules } from '../replaced-rules.ts'
 
@@ -110,11 +116,10 @@ export class IdNode implements Process<Message, MarkEntry> {
       refused: (code) => this.#refused(code),
     }
     const randomness = randomnessOf(context)
+    const { segments, floor } = connectCheckedDatabase(port, this.#checks, config.step)
     this.#segment = new SegmentIds({
       tag: 'orders',
-      store: new RemoteStore(port, this.#checks, config.step, (segment) => {
-        this.#segments = [...this.#segments.slice(1 - shownMax), segment]
-      }),
+      store: this.#shown(segments),
       clock: this.#port,
       randomness,
       observer: { loaded: () => context.mark('loaded a segment') },
@@ -124,8 +129,8 @@ export class IdNode implements Process<Message, MarkEntry> {
     this.#v4 = new UuidV4({ randomness })
     this.#v7 = new UuidV7({ clock: port, randomness })
     this.#counter = new RedisSequence({
-      redis: new RemoteRedis(port),
-      floor: new RemoteFloor(port, this.#checks),
+      redis: connectCounterRedis(port, redisId),
+      floor,
       name: 'orders',
       ahead: counterAhead,
       clock: port,
@@ -217,6 +222,18 @@ export class IdNode implements Process<Message, MarkEntry> {
       return { type: 'NoIds', re, code, text, fact }
     } finally {
       this.#inFlight.delete(times)
+    }
+  }
+
+  /** The same store, whose newest segments appear in the view. */
+  #shown(store: SegmentStore): SegmentStore {
+    return {
+      tags: () => store.tags(),
+      load: async (tag, size) => {
+        const segment = await store.load(tag, size)
+        this.#segments = [...this.#segments.slice(1 - shownMax), segment]
+        return segment
+      },
     }
   }
 

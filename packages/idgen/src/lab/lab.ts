@@ -42,6 +42,13 @@ import {
 } from './work.ts'
 
 export type { IdLabConfig } from './config.ts'
+export { counterRedisGroup, idDatabaseGroup, type IdGroupOptions } from './groups.ts'
+export {
+  connectCounterRedis,
+  connectIdDatabase,
+  type IdDatabaseConnection,
+  type IdDatabaseOptions,
+} from './remote-stores.ts'
 export { replacedRules } from '../replaced-rules.ts'
 export { type SegmentFlaw, segmentFlaws } from '../segment/flaws.ts'
 export type { LoadHistory, SegmentRules } from '../segment/rules.ts'

@@ -3,14 +3,15 @@ import type { RedisCommands } from '@lockstep/drivers'
 import {
   type Message,
   type Milliseconds,
+  type NodeId,
   type Port,
   type Reply,
   withFact,
   worded,
 } from '@lockstep/process'
 import { IdError } from '../id-error.ts'
-import type { FloorEra, RedisFloor } from '../redis/redis-floor.ts'
-import type { Segment, SegmentStore } from '../segment/segment-store.ts'
+import type { RedisFloor } from '../redis/redis-floor.ts'
+import type { SegmentStore } from '../segment/segment-store.ts'
 import type { LentWorker, WorkerLeases } from '../worker/worker-leases.ts'
 import type { IdLabConfig } from './config.ts'
 import type { IndexCost } from './index-pages.ts'
@@ -19,6 +20,7 @@ import type { ServerChecks } from './store-rules.ts'
 
 /** A request, to which the port adds its id. */
 type Request = Message & Readonly<Record<string, unknown>>
+type Write = (request: Request) => Promise<Reply>
 
 const requestTimeoutMs: Milliseconds = 250
 
@@ -76,83 +78,85 @@ export class RemoteLeases implements WorkerLeases {
   }
 
   async #call(request: Request): Promise<LeaseReply> {
-    return requireReply(
-      await this.#port.call(leaseStoreId, request, requestTimeoutMs),
-    ) as LeaseReply
+    return (await call(this.#port, leaseStoreId, request)) as LeaseReply
   }
 }
 
-/** Loads segments from the lab's database. */
-export class RemoteStore implements SegmentStore {
-  readonly #port: Port
-  readonly #checks: ServerChecks
-  readonly #step: number
-  readonly #loaded: (segment: Segment) => void
+/** The options of `connectIdDatabase`. */
+export interface IdDatabaseOptions {
+  /** The segment size, as given to `idDatabaseGroup`. */
+  readonly step: number
+}
 
-  /** `loaded` is called with each segment. */
-  constructor(port: Port, checks: ServerChecks, step: number, loaded: (segment: Segment) => void) {
-    this.#port = port
-    this.#checks = checks
-    this.#step = step
-    this.#loaded = loaded
-  }
+/** The stores in a simulated database. */
+export interface IdDatabaseConnection {
+  /** The store for `SegmentIds`. It has any tag, and lists `orders`. `load(tag, 1)` takes a single id. */
+  readonly segments: SegmentStore
+  /** The floor for `RedisSequence`. */
+  readonly floor: RedisFloor
+}
 
-  tags(): Promise<ReadonlyMap<string, number>> {
-    return Promise.resolve(new Map([['orders', this.#step]]))
-  }
+/** Connects a process to the server of `idDatabaseGroup`. A request without a response fails as `unavailable`. */
+export function connectIdDatabase(
+  port: Port,
+  server: NodeId,
+  { step }: IdDatabaseOptions,
+): IdDatabaseConnection {
+  return databaseStores((request) => call(port, server, request), step)
+}
 
-  async load(tag: string, size?: number): Promise<Segment> {
-    const request = { type: 'TakeSegment', tag, ...(size === undefined ? {} : { size }) }
-    const reply = await write(this.#port, this.#checks, request)
-    const { first, end, step } = reply as Reply & SegmentTaken
-    const segment = { first: BigInt(first), end: BigInt(end), step }
-    this.#loaded(segment)
-    return segment
+/** Connects a node of the lab, which checks the database's settings before each write. */
+export function connectCheckedDatabase(
+  port: Port,
+  checks: ServerChecks,
+  step: number,
+): IdDatabaseConnection {
+  const write: Write = (request) => call(port, databaseId, { ...request, ...checks.beforeWrite() })
+  return databaseStores(write, step)
+}
+
+function databaseStores(write: Write, step: number): IdDatabaseConnection {
+  return { segments: remoteSegments(write, step), floor: remoteFloor(write) }
+}
+
+function remoteSegments(write: Write, defaultStep: number): SegmentStore {
+  return {
+    tags: () => Promise.resolve(new Map([['orders', defaultStep]])),
+    async load(tag, size) {
+      const reply = await write({
+        type: 'TakeSegment',
+        tag,
+        ...(size === undefined ? {} : { size }),
+      })
+      const { first, end, step } = reply as Reply & SegmentTaken
+      return { first: BigInt(first), end: BigInt(end), step }
+    },
   }
 }
 
-/** Runs scripts in the lab's Redis. */
-export class RemoteRedis implements RedisCommands {
-  readonly #port: Port
-
-  constructor(port: Port) {
-    this.#port = port
-  }
-
-  async eval(
-    script: string,
-    keys: readonly string[],
-    values: readonly string[],
-  ): Promise<readonly string[]> {
-    const message: Request = { type: 'Eval', script, keys, values }
-    const reply = requireReply(await this.#port.call(redisId, message, requestTimeoutMs))
-    return (reply as Reply & EvalReply).answer
+/** Keeps each counter's floor (high-water mark) and era (generation) in the database. */
+function remoteFloor(write: Write): RedisFloor {
+  return {
+    async begin(name) {
+      const reply = (await write({ type: 'BeginEra', name })) as FloorReply
+      if (reply.type === 'EraBegun') return { era: reply.era, bound: BigInt(reply.bound) }
+      throw new IdError('unavailable', `the floor answered ${reply.type}: ask again`)
+    },
+    async raise(name, era, bound) {
+      const request = { type: 'RaiseFloor', name, era, bound: String(bound) }
+      const reply = (await write(request)) as FloorReply
+      return reply.type === 'FloorRaised' && reply.isRaised
+    },
   }
 }
 
-/** Keeps each counter's floor (high-water mark) and era (generation) in the lab's database. */
-export class RemoteFloor implements RedisFloor {
-  readonly #port: Port
-  readonly #checks: ServerChecks
-
-  constructor(port: Port, checks: ServerChecks) {
-    this.#checks = checks
-    this.#port = port
-  }
-
-  async begin(name: string): Promise<FloorEra> {
-    const reply = await this.#call({ type: 'BeginEra', name })
-    if (reply.type === 'EraBegun') return { era: reply.era, bound: BigInt(reply.bound) }
-    throw new IdError('unavailable', `the floor answered ${reply.type}: ask again`)
-  }
-
-  async raise(name: string, era: number, bound: bigint): Promise<boolean> {
-    const reply = await this.#call({ type: 'RaiseFloor', name, era, bound: String(bound) })
-    return reply.type === 'FloorRaised' && reply.isRaised
-  }
-
-  async #call(message: Request): Promise<FloorReply> {
-    return (await write(this.#port, this.#checks, message)) as FloorReply
+/** Connects a process to the server of `counterRedisGroup`, which runs the scripts of `RedisSequence`. */
+export function connectCounterRedis(port: Port, server: NodeId): RedisCommands {
+  return {
+    async eval(script, keys, values) {
+      const reply = await call(port, server, { type: 'Eval', script, keys, values })
+      return (reply as Reply & EvalReply).answer
+    },
   }
 }
 
@@ -167,12 +171,8 @@ export async function insertKeys(
   return reply === undefined ? undefined : (reply as Reply & Inserted).cost
 }
 
-async function write(port: Port, checks: ServerChecks, request: Request): Promise<Reply> {
-  const message: Request = { ...request, ...checks.beforeWrite() }
-  return requireReply(await port.call(databaseId, message, requestTimeoutMs))
-}
-
-function requireReply(reply: Reply | undefined): Reply {
+async function call(port: Port, server: NodeId, request: Request): Promise<Reply> {
+  const reply = await port.call(server, request, requestTimeoutMs)
   if (reply !== undefined) return reply
   const fact = worded('error.no-response', 'no answer came within {ms} ms: it may be down', {
     ms: requestTimeoutMs,

@@ -27,7 +27,7 @@ const sequence: IdExperiment = {
   chapter: 'counters',
   pictures: ['lanes'],
   cast: ['n1', 'db', 'n2'],
-  code: source('lab/remote-stores.ts#load'),
+  code: source('lab/remote-stores.ts#remoteSegments'),
   windowMs: [290, 620],
   minutes: 2,
   steps: [
