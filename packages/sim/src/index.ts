@@ -1,3 +1,10 @@
+export type { Adjusted, Adjustment } from './design/adjustments.ts'
+export { compareDesigns, type CompareDesignsOptions, type DesignTable } from './design/compare.ts'
+export { withFailure } from './design/failures.ts'
+export type { Design } from './design/parts.ts'
+export { type DesignPlanOptions, planDesigns } from './design/plan.ts'
+export { shortScenario } from './design/short.ts'
+export type { DesignCell, DesignPlan, DesignRow, OnDesignProgress, Trial } from './design/table.ts'
 export { Draws, Stream } from './draws.ts'
 export {
   type Execution,
@@ -10,8 +17,8 @@ export { explore, type ExploreOptions } from './explore/explore.ts'
 export { ExploreError } from './explore/explore-error.ts'
 export type { Counterexample, Exploration, ExploreProgress } from './explore/exploration.ts'
 export { blankScenario } from './experiment/blank.ts'
-export type { Section, Setting } from './experiment/setting.ts'
-export { settingsOf, withSettings } from './experiment/settings.ts'
+export type { Section, Setting, SettingOption } from './experiment/setting.ts'
+export { changeSettings, settingsOf, withSettings } from './experiment/settings.ts'
 export type { InjectedFault } from './faults/log.ts'
 export { checkNames } from './faults/names.ts'
 export {

@@ -1,4 +1,5 @@
 import type { TimedFault, Verdict } from '@lockstep/process'
+import { designIn } from './design/parts.ts'
 import type { ExecutionOptions } from './execution.ts'
 import type { Lab } from './lab/lab.ts'
 import { run } from './run.ts'
@@ -31,7 +32,7 @@ export interface ShrinkOptions extends ExecutionOptions {
   /** Whether a violation of the same checker is still the same failure. By default each is. */
   readonly isSame?: (verdict: Verdict) => boolean
   /** Whether a smaller scenario may be tried at all. By default each may. */
-  readonly isAllowed?: (scenario: Pick<Scenario, 'nodes' | 'healMs' | 'quietMs'>) => boolean
+  readonly isAllowed?: (scenario: ResolvedScenario<unknown>) => boolean
   readonly onRun?: (runs: number) => void
 }
 
@@ -45,7 +46,7 @@ const SEEDS_MAX = 48
 
 /**
  * Minimizes a failing scenario while the same checker still fails: fewer faults, operations, lost or
- * duplicated messages and nodes, default settings, rounder times and a shorter run.
+ * duplicated messages and nodes, default settings, rounder times and a shorter run. The parts of a design stay.
  *
  * The scenario is resolved first, with losses and duplicates as forced draws, so that removing one element
  * does not shift the others. Returns `undefined` if the scenario does not fail.
@@ -104,6 +105,7 @@ class Shrinker<Config, Op, Value> {
     removedCount = 1,
   ): Promise<ResolvedScenario<Config, Op> | undefined> {
     if (this.#options.isAllowed?.(candidate) === false) return undefined
+    if (this.#lab.form?.conflictIn?.(candidate.config) !== undefined) return undefined
     const others = Math.min(SEEDS_MAX, this.seedsPerRemoval * removedCount)
     for (let other = 0; other <= others; other++) {
       if (this.runs >= (this.#options.runsMax ?? 5000)) return undefined
@@ -210,7 +212,8 @@ class Shrinker<Config, Op, Value> {
 
   /** Resets settings to the lab's defaults and rounds fault times, one by one. */
   async simpler(scenario: ResolvedScenario<Config, Op>): Promise<ResolvedScenario<Config, Op>> {
-    const { config, net, disk, clocks } = this.#lab
+    const { net, disk, clocks } = this.#lab
+    const config = { ...this.#lab.config, ...designIn(this.#lab, scenario.config) }
     const { encodes: _, ...passed } = scenario
     const start = scenario.encodes === true ? await this.keepIf(passed, scenario) : scenario
     let best = await this.keepIf({ ...start, config, net, disk, clocks }, start)

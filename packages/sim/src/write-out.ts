@@ -1,4 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
+import { refuseConflict, resolveConflicts } from './design/conflicts.ts'
 import { Draws } from './draws.ts'
 import type { Draw, GeneratedSettings, Lab } from './lab/lab.ts'
 import { finalReaderId } from './lab/participant.ts'
@@ -13,7 +14,8 @@ import { drawFaults, type FaultTargets } from './swarm-profile.ts'
 
 /**
  * Fills in a scenario's defaults and generates its settings, workload and faults. Pure; the resolved scenario
- * runs exactly as the short one does. `draw` may decide these things in place of the seed.
+ * runs exactly as the short one does. `draw` may decide these things in place of the seed. Throws a
+ * `ScenarioError` if its settings conflict, before the lab builds anything from them.
  */
 export function writeOut<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
@@ -22,6 +24,7 @@ export function writeOut<Config, Op, Value>(
 ): ResolvedScenario<Config, Op> {
   const { faults, work, healMs } = scenario
   let resolved = withDefaults(lab, scenario, draw)
+  refuseConflict(lab.form, resolved.config)
   if (!isScripted(work)) {
     const nodes = lab.processes(resolved).flatMap(({ is, id }) => (is === 'node' ? [id] : []))
     const knobs = { ...lab.knobs, ...work }
@@ -33,6 +36,14 @@ export function writeOut<Config, Op, Value>(
   if (!isProfile(faults)) return resolved
   const ofFaults: Draw = (label) => draw(`faults/${label}`)
   return { ...resolved, faults: drawFaults(faults, ofFaults, targetsIn(lab, resolved), healMs) }
+}
+
+/** A scenario's config with all defaults and drawn values. It may have a conflict. */
+export function configOf<Config, Op, Value>(
+  lab: Lab<Config, Op, Value>,
+  scenario: Scenario<Config, Op>,
+): Config {
+  return withDefaults(lab, scenario, seededDraw(scenario.seed)).config
 }
 
 /** The targets of generated faults. The final reader only reads after the heal. */
@@ -65,13 +76,16 @@ function withDefaults<Config, Op, Value>(
     : {}
   const encodedShare = isProfile(faults) ? (faults.encodedShare ?? 0) : 0
   const encodes = scenario.encodes ?? draw('encodes') < encodedShare
+  const config = { ...lab.config, ...drawn.config, ...scenario.config }
+  const given = Object.keys(scenario.config ?? {})
   return {
     v: 1,
     lab: scenario.lab,
     seed: scenario.seed,
     nodes: scenario.nodes,
     flaws: scenario.flaws ?? [],
-    config: { ...lab.config, ...drawn.config, ...scenario.config },
+    // In a swarm, what the scenario leaves open yields to what it gives.
+    config: isSwarmed ? resolveConflicts(lab.form, config, given).config : config,
     net: { ...lab.net, ...drawn.net, ...scenario.net },
     disk: { ...lab.disk, ...drawn.disk, ...scenario.disk },
     clocks: { ...lab.clocks, ...drawn.clocks, ...scenario.clocks },

@@ -1,4 +1,5 @@
 /** Every setting of a scenario, with the function that changes it. */
+import { optionsOf } from '../design/parts.ts'
 import type { SettingDeclaration, SettingValue } from '../lab/form.ts'
 import { withField } from '../lab/knob.ts'
 import type { Lab } from '../lab/lab.ts'
@@ -74,7 +75,7 @@ export function fieldsOf(lab: Lab, scenario: Scenario): readonly Field[] {
   }))
   const all = [...plain, ...configured]
   const declared = (lab.form?.settings ?? []).flatMap(
-    (declaration) => declaredField(declaration, all, resolved) ?? [],
+    (declaration) => declaredField(lab, declaration, all, resolved) ?? [],
   )
   const others = all.filter(({ name }) => !declared.some((one) => one.name === name))
   // A lab that declares nothing has few settings, so all are shown.
@@ -194,11 +195,13 @@ function faultFields(lab: Lab, scenario: Scenario): readonly Field[] {
 }
 
 function declaredField(
+  lab: Lab,
   declaration: SettingDeclaration,
   all: readonly Field[],
   { config, nodes }: ResolvedScenario,
 ): Field | undefined {
-  const { name, label, isServers, factors, values, limits, isInteger } = declaration
+  const { name, label, isServers, factors, values, limits, isInteger, isPart, choices } =
+    declaration
   const named = (wanted: string): Field | undefined => all.find((one) => one.name === wanted)
   const scaled = Object.entries(factors ?? {})
   const field = named(scaled[0]?.[0] ?? name)
@@ -214,6 +217,8 @@ function declaredField(
     ...(limits && { min: limits[0], max: limits[1] }),
     ...(declaration.maxOf && { max: declaration.maxOf(nodes), followsNodes: true }),
     ...(isInteger === true && { isInteger }),
+    ...(isPart === true && { isPart }),
+    ...((isPart === true || choices) && { options: optionsOf(lab, declaration, config) }),
     ...(factors && {
       set: (scenario, value) =>
         scaled.reduce(

@@ -1,3 +1,4 @@
+import type { Fact } from '@lockstep/process'
 import type { SettingValue } from '../lab/form.ts'
 
 /** The part of the form in which a setting stands. `more` is folded away. */
@@ -28,4 +29,17 @@ export interface Setting {
   readonly choices?: readonly (string | number)[]
   /** The values over which it is varied by default. */
   readonly values?: readonly number[]
+  /** Whether it chooses a part of the design. */
+  readonly isPart?: boolean
+  /** All values of a part, or of a setting whose lab labels them. */
+  readonly options?: readonly SettingOption[]
+}
+
+/** One value that a setting offers. */
+export interface SettingOption {
+  readonly value: SettingValue
+  /** A few English words, or else the value. */
+  readonly label: string
+  /** Why it cannot be chosen beside the other settings. */
+  readonly whyNot?: Fact
 }

@@ -1,5 +1,6 @@
 /** The settings of a scenario by name: for the playground's form, for `--set`, and for varying one of them. */
 import { worded } from '@lockstep/process'
+import { type Adjusted, withFittingFaults, withoutConflicts } from '../design/adjustments.ts'
 import { checkNames } from '../faults/names.ts'
 import type { SettingValue } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
@@ -21,33 +22,78 @@ export function settingsOf(lab: Lab, scenario: Scenario): readonly Setting[] {
 }
 
 /**
- * The scenario with other values, by the names of `settingsOf`. A string is read as its setting's type, as on
- * a command line. `sites.NAME` adds that site if it is missing. Throws a `ScenarioError` for an unknown name, a setting without effect, a value that is out
- * of range, and a change that takes away what a fault names.
+ * The scenario with other values, by the names of `settingsOf`, in any order. A string is read as its setting's type,
+ * as on a command line. `sites.NAME` adds that site if it is missing. Throws a `ScenarioError` for an unknown name, a
+ * setting without effect, a value that is out of range or in conflict, and a change that takes away what a fault names.
+ *
+ * A change of design is the exception: other parts and the faults follow it, as `changeSettings` reports.
  */
 export function withSettings(
   lab: Lab,
   scenario: Scenario,
   values: Readonly<Record<string, SettingValue>>,
 ): Scenario {
-  let edited = scenario
-  for (const [name, value] of Object.entries(values)) {
-    const [, site] = /^sites\.(.+)$/.exec(name) ?? []
-    if (site !== undefined && isSiteName(site) && !Object.hasOwn(edited.sites ?? {}, site))
-      edited = withNewSite(lab, edited, site)
-    const fields = fieldsOf(lab, edited)
-    const field = fields.find((one) => one.name === name)
-    if (field === undefined) throw unknownSetting(name, fields)
-    edited = field.set(edited, valueFor(field, value))
+  return changeSettings(lab, scenario, values).scenario
+}
+
+/** Does what `withSettings` does, and also returns what had to change beside the given values. */
+export function changeSettings(
+  lab: Lab,
+  scenario: Scenario,
+  values: Readonly<Record<string, SettingValue>>,
+): Adjusted {
+  const fields = fieldsOf(lab, scenario)
+  const names = inOrder(Object.keys(values), fields)
+  const parts = fields.filter(({ name, isPart }) => isPart === true && names.includes(name))
+  const ofFaults = names.filter((name) => name.startsWith('faults.'))
+  const others = names.filter(
+    (name) => !ofFaults.includes(name) && !parts.some((part) => part.name === name),
+  )
+  const set = (edited: Scenario, name: string): Scenario =>
+    withSetting(lab, edited, name, values[name] ?? null)
+  // The parts change together, because a design on the way may have a conflict.
+  const chosen = parts.reduce(
+    (edited, part) => part.set(edited, valueFor(part, values[part.name] ?? null)),
+    scenario,
+  )
+  const designed = withoutConflicts(lab, chosen, names)
+  const tuned = withoutConflicts(lab, others.reduce(set, designed.scenario), names)
+  const fitted = withFittingFaults(lab, scenario, tuned.scenario)
+  const checked = checkEdit(lab, scenario, ofFaults.reduce(set, fitted.scenario))
+  checkEffects(lab, checked, values)
+  const adjustments = [designed, tuned, fitted].flatMap((one) => one.adjustments)
+  return { scenario: checked, adjustments }
+}
+
+/** The order of the form, so that the nodes come before what they limit. Sites are added in the given order. */
+function inOrder(names: readonly string[], fields: readonly Field[]): readonly string[] {
+  const rank = (name: string): number => {
+    if (name.startsWith('sites.')) return fields.length
+    const index = fields.findIndex((one) => one.name === name)
+    return index < 0 || name.startsWith('links.') ? fields.length + 1 : index
   }
-  const checked = checkEdit(lab, scenario, edited)
+  return names.toSorted((a, b) => rank(a) - rank(b))
+}
+
+function withSetting(lab: Lab, scenario: Scenario, name: string, value: SettingValue): Scenario {
+  const [, site] = /^sites\.(.+)$/.exec(name) ?? []
+  const isNew = site !== undefined && isSiteName(site) && !Object.hasOwn(scenario.sites ?? {}, site)
+  const edited = isNew ? withNewSite(lab, scenario, site) : scenario
+  const fields = fieldsOf(lab, edited)
+  const field = fields.find((one) => one.name === name)
+  if (field === undefined) throw unknownSetting(name, fields)
+  return field.set(edited, valueFor(field, value))
+}
+
+/** Throws for a given setting that has no effect, and for one that exceeds the new number of nodes. */
+function checkEffects(lab: Lab, checked: Scenario, values: object): void {
   const after = fieldsOf(lab, checked)
   for (const { name, value, max = Number.POSITIVE_INFINITY, followsNodes } of after) {
     if (followsNodes === true && 'nodes' in values && Number(value) > max)
       throw new ScenarioError(name, atMost(max), value)
   }
   const idle = after.find(({ name, applies }) => !applies && name in values)
-  if (idle === undefined) return checked
+  if (idle === undefined) return
   const expected = worded('scenario.applies', 'a setting that has an effect beside the others')
   throw new ScenarioError('setting', expected, idle.name)
 }

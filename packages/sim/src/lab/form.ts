@@ -27,6 +27,10 @@ export interface SettingDeclaration<Config = object> {
   applies?(config: Config): boolean
   /** Whether it chooses a part of the design. The form then shows its choices as buttons, before all else. */
   readonly isPart?: boolean
+  /** Whether the table of designs combines this part by default. */
+  readonly isCompared?: boolean
+  /** English labels by value, in the order of the buttons. `choice.NAME.VALUE`, or else `choice.VALUE`, translates one. */
+  readonly choices?: Readonly<Record<string, string>>
 }
 
 /** A setting whose value means nothing beside the others. */
@@ -34,7 +38,7 @@ export interface Conflict {
   readonly setting: string
   /** The value that it takes when the user changes another setting, and so causes the conflict. */
   readonly fallback: SettingValue
-  /** A fact with its English `text`. */
+  /** A fact with its English `text`, without a full stop. Its code translates it. */
   readonly why: Fact
 }
 
@@ -43,7 +47,10 @@ export interface Failure<Config = object, Op = unknown> {
   readonly name: string
   /** A few English words, which `failure.NAME` translates. */
   readonly label: string
-  /** Its faults for this scenario's design and seed; `undefined` if the design has nothing that it could hit. */
+  /**
+   * Its faults for this scenario's design and seed; `undefined` if the design has nothing that it could hit. It must
+   * be pure, because a scenario's failure is recognized by these faults.
+   */
   faults(
     scenario: Scenario<Config, Op> & { readonly config: Config },
   ): Scenario['faults'] | undefined
@@ -72,9 +79,12 @@ export interface Form<Config = object, Op = unknown, Value = unknown> {
   readonly settings?: readonly SettingDeclaration<Config>[]
   /** The first conflict among the parts of a design. A scenario that has one does not run. */
   conflictIn?(config: Config): Conflict | undefined
+  /** One of them should have no faults, because the table of designs takes its latencies from that one. */
   readonly failures?: readonly Failure<Config, Op>[]
   /** How the runs of a search or of the table of designs differ from the new experiment, so that they are short. */
   readonly short?: Partial<Scenario<Config, Op>>
+  /** The source files that the Code tab of a lab with parts shows, by their paths in the repository. */
+  readonly code?: readonly string[]
   /** A load that is plainer than the swarm's workload. By default the lab's `generate` and `knobs` serve. */
   readonly load?: {
     /** Its parameters, with their defaults. */

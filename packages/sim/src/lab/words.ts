@@ -96,7 +96,8 @@ export interface AreaWords {
   /**
    * Texts whose English is in the code, by id: `lab.NAME` for the title, `flaw.NAME`, `role.NAME`, `timer.NAME`,
    * `checker.NAME`, `mark.NAME`, `epoch.WORD`, `shape.NAME`, `glyph.NAME`, `legend.around`, `reason.notLive`,
-   * `system.LAB`, `note.LAB`, `setting.NAME`, `choice.VALUE`, and the code of any fact that has its own `text`.
+   * `system.LAB`, `note.LAB`, `setting.NAME`, `choice.VALUE`, `choice.SETTING.VALUE`, `failure.NAME`, and the
+   * code of any fact that has its own `text`.
    */
   readonly translations?: Sentences
   /** Patterns that translate finished English. New labs use `sentences` and `translations`. */

@@ -25,6 +25,7 @@ export async function mustSpeakChinese<Config, Op, Value>(
   if (lab.form?.name !== undefined) gaps.checkIds('system', lab.name)
   if (lab.form?.note !== undefined) gaps.checkIds('note', lab.name)
   gaps.checkIds('setting', ...(lab.form?.settings ?? []).map(({ name }) => name))
+  gaps.checkIds('failure', ...(lab.form?.failures ?? []).map(({ name }) => name))
   gaps.checkIds('flaw', ...lab.flaws.map(({ name }) => name))
   for (const line of console.examples.flatMap((one) => [one, `?${one}`, one.replace(/ .*/, '')])) {
     try {

@@ -1,0 +1,83 @@
+/** What else must change when the user changes a design. Each such change is reported. */
+import type { NodeId, TimedFault } from '@lockstep/process'
+import { withOneFinalRead } from '../experiment/edits.ts'
+import { isRole, namesIn } from '../faults/targets.ts'
+import type { Conflict } from '../lab/form.ts'
+import { withField } from '../lab/knob.ts'
+import type { Lab } from '../lab/lab.ts'
+import type { Scenario } from '../scenario.ts'
+import { siteNamedBy } from '../sites.ts'
+import { configOf, isProfile, writeOut } from '../write-out.ts'
+import { refuseConflict, resolveConflicts } from './conflicts.ts'
+import { failureIn, faultsOf } from './failures.ts'
+import { partsOf } from './parts.ts'
+
+/** A change that the user did not ask for. */
+export type Adjustment =
+  /** A setting has taken its fallback. */
+  | ({ readonly type: 'fallback' } & Conflict)
+  /** The chosen failure has nothing to hit any more, so the scenario has no faults. */
+  | { readonly type: 'failure'; readonly name: string }
+  /** Faults named servers that are gone. A partition that still has two sides stays, without them. */
+  | {
+      readonly type: 'faults'
+      readonly absent: readonly NodeId[]
+      readonly dropped: readonly TimedFault[]
+    }
+
+/** An edited scenario, and what changed beside the edit. */
+export interface Adjusted {
+  readonly scenario: Scenario
+  readonly adjustments: readonly Adjustment[]
+}
+
+/** Lets conflicting settings fall back. Throws a `ScenarioError` if one of the `named` ones would have to. */
+export function withoutConflicts(lab: Lab, given: Scenario, named: readonly string[]): Adjusted {
+  const { config, resolved } = resolveConflicts(lab.form, configOf(lab, given), named)
+  refuseConflict(lab.form, config)
+  const scenario = resolved.reduce(
+    (edited, { setting, fallback }) =>
+      withField(edited, ['config', setting], fallback ?? undefined) as Scenario,
+    given,
+  )
+  return { scenario, adjustments: resolved.map((one) => ({ type: 'fallback', ...one })) }
+}
+
+/** After an edit that left the faults alone: computes the chosen failure again, or fits the faults to a new design. */
+export function withFittingFaults(lab: Lab, before: Scenario, after: Scenario): Adjusted {
+  const failure = failureIn(lab, before)
+  if (failure !== undefined) {
+    const faults = faultsOf(lab, after, failure)
+    const adjustments = faults ? [] : [{ type: 'failure', name: failure.name } as const]
+    return { scenario: { ...after, faults: faults ?? [] }, adjustments }
+  }
+  const [old, next] = [before, after].map((one) => Object(configOf(lab, one)))
+  const isRedesigned = partsOf(lab).some(({ name }) => old[name] !== next[name])
+  return isRedesigned ? withoutAbsentTargets(lab, after) : { scenario: after, adjustments: [] }
+}
+
+function withoutAbsentTargets(lab: Lab, scenario: Scenario): Adjusted {
+  const { faults } = scenario
+  if (isProfile(faults)) return { scenario, adjustments: [] }
+  const ids = new Set([
+    ...lab.processes(writeOut(lab, scenario)).map(({ id }) => id),
+    ...faults.flatMap((fault) => (fault.do === 'add' ? [fault.node] : [])),
+  ])
+  const exists = (name: string): boolean =>
+    ids.has(name) || isRole(name) || siteNamedBy(name) !== undefined
+  const absent = [...new Set(faults.flatMap(namesIn))].filter((name) => !exists(name))
+  if (absent.length === 0) return { scenario, adjustments: [] }
+  const fitted = faults.map((fault) => fit(fault, exists))
+  const dropped = faults.filter((_, index) => fitted[index] === undefined)
+  return {
+    scenario: withOneFinalRead({ ...scenario, faults: fitted.filter((one) => one !== undefined) }),
+    adjustments: [{ type: 'faults', absent, dropped }],
+  }
+}
+
+function fit(fault: TimedFault, exists: (name: string) => boolean): TimedFault | undefined {
+  if (namesIn(fault).every(exists)) return fault
+  if (fault.do !== 'partition') return undefined
+  const groups = fault.groups.map((ids) => ids.filter(exists)).filter((ids) => ids.length > 0)
+  return groups.length < 2 ? undefined : { ...fault, groups }
+}

@@ -1,0 +1,56 @@
+import { withoutAbsentees } from '../experiment/placement.ts'
+import type { ExecutionOptions } from '../execution.ts'
+import { operationFigures, samplesOf } from '../figures/samples.ts'
+import type { Lab } from '../lab/lab.ts'
+import { run } from '../run.ts'
+import type { Scenario } from '../scenario.ts'
+import { failureNamed, faultsOf } from './failures.ts'
+import { type DesignPlanOptions, planDesigns } from './plan.ts'
+import {
+  type DesignPlan,
+  type DesignRow,
+  fillTable,
+  type OnDesignProgress,
+  type Trial,
+} from './table.ts'
+
+/** The options of `compareDesigns`. */
+export interface CompareDesignsOptions extends DesignPlanOptions {
+  readonly onProgress?: OnDesignProgress
+}
+
+/** A complete table of designs, with a row for each. */
+export interface DesignTable extends DesignPlan {
+  readonly rows: readonly DesignRow[]
+}
+
+/**
+ * Runs every meaningful combination of some parts of a lab under each of its named failures. Rejects with a
+ * `ScenarioError` for a lab without parts or failures, an unknown part, or too many combinations or seeds.
+ */
+export async function compareDesigns(
+  lab: Lab,
+  options: CompareDesignsOptions = {},
+): Promise<DesignTable> {
+  const plan = planDesigns(lab, options)
+  const rows = await fillTable(
+    plan,
+    (scenario, failure) => runTrial(lab, scenario, failure),
+    options.onProgress,
+  )
+  return { ...plan, rows }
+}
+
+/** Runs a scenario under a named failure; `undefined` if that has nothing to hit. */
+export async function runTrial(
+  lab: Lab,
+  given: Scenario,
+  failure: string,
+  options: ExecutionOptions = {},
+): Promise<Trial | undefined> {
+  const faults = faultsOf(lab, given, failureNamed(lab, failure))
+  if (faults === undefined) return undefined
+  const scenario = withoutAbsentees(lab, { ...given, faults })
+  const result = await run(lab, scenario, { keeping: { rows: 'none', hash: 'none' }, ...options })
+  return { scenario, verdict: result.verdict, total: operationFigures(samplesOf(lab, result)) }
+}
