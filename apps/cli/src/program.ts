@@ -11,6 +11,7 @@ const commands: Readonly<Record<string, () => Promise<(root: Command) => void>>>
   list: async () => (await import('./list.ts')).addList,
   run: async () => (await import('./run.ts')).addRun,
   vary: async () => (await import('./vary/vary.ts')).addVary,
+  designs: async () => (await import('./designs/designs.ts')).addDesigns,
   swarm: async () => (await import('./swarm.ts')).addSwarm,
   explore: async () => (await import('./explore.ts')).addExplore,
   campaign: async () => (await import('./campaign/campaign.ts')).addCampaign,

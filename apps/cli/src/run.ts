@@ -70,7 +70,7 @@ export function addRun(program: Command): void {
     .option('--json', 'print one JSON document')
     .addHelpText(
       'after',
-      '\nExamples:\n  lockstep run raft-leader-crash --seed 7\n  lockstep run raft --new --set nodes=5',
+      '\nExamples:\n  lockstep run raft-leader-crash --seed 7\n  lockstep run raft --new --set nodes=5\n  lockstep run shop --new --set lock=redis --failure pause',
     )
     .action(runCommand)
 }
@@ -82,7 +82,7 @@ async function runCommand(name: string, options: RunOptions): Promise<void> {
   const { lab } = target
   if (options.settings === true) return printSettings(lab, scenario, options)
   // What an experiment expects is true only of its own settings.
-  const experiment = options.set === undefined ? target.experiment : undefined
+  const experiment = (options.set ?? options.failure) === undefined ? target.experiment : undefined
   warnOfUnknownTargets(lab, scenario)
   const rows = options.trace === undefined ? 'columns' : 'all'
   const { result, first } = await runOnce(lab, scenario, rows, options.until).catch(asUsage)
@@ -96,7 +96,9 @@ async function runCommand(name: string, options: RunOptions): Promise<void> {
   const missed = options.until !== undefined && first === undefined
   const unexpected = mismatchOf(result.verdict, expected, result.marks, experiment)
   const mismatch = unexpected ?? (missed ? 'the condition never held' : undefined)
-  const isReplay = target.isStored && (options.seed ?? options.flaw ?? options.set) === undefined
+  const isReplay =
+    target.isStored &&
+    (options.seed ?? options.flaw ?? options.set ?? options.failure) === undefined
   const caveat = isReplay && unexpected !== undefined ? otherVersion : undefined
   const until = options.until && { condition: options.until.text, first }
   const findings = { mismatch, until, figures, skipped: skippedFaults(lab, scenario, result) }
@@ -111,8 +113,10 @@ async function runCommand(name: string, options: RunOptions): Promise<void> {
 
 function printSettings(lab: Lab, scenario: Scenario, { json }: RunOptions): void {
   const settings = orUsageError(cannotRun, () => settingsOf(lab, scenario))
-  if (json === true) printJson({ lab: lab.name, settings })
-  else printTable(settingRows(settings))
+  const failures = lab.form?.failures?.map(({ name }) => name)
+  if (json === true) return printJson({ lab: lab.name, settings, failures })
+  printTable(settingRows(settings))
+  if (failures !== undefined) printLine(`\n--failure takes: ${failures.join(', ')}`)
 }
 
 /** What a report says beside the run's own result. */

@@ -1,6 +1,16 @@
 /** Options shared by `run` and `vary`, which choose one scenario and change it. */
-import { checkNames, type Scenario, ScenarioError, withSettings } from '@lockstep/sim'
+import {
+  type Adjusted,
+  changeSettings,
+  checkNames,
+  type Lab,
+  type Scenario,
+  ScenarioError,
+  withFailure,
+  withSettings,
+} from '@lockstep/sim'
 import type { Command } from 'commander'
+import { printAdjustments } from './adjustments.ts'
 import { checkFlaws } from './flaws.ts'
 import { blankTarget, resolveTarget, type Target } from './target.ts'
 import { repeated, seed } from './terminal/arguments.ts'
@@ -14,6 +24,7 @@ export interface ScenarioFlags {
   readonly lab?: string
   readonly seed?: number
   readonly flaw?: readonly string[]
+  readonly failure?: string
   readonly set?: Readonly<Record<string, string>>
 }
 
@@ -26,6 +37,7 @@ export function withScenarioFlags(command: Command): Command {
       .option('--lab <file>', 'the file of your own lab, if the target belongs to it')
       .option('--seed <number>', 'run it under another seed', seed)
       .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
+      .option('--failure <name>', "replace its faults with one of the lab's named failures")
       // Each setting reads the text as its own type.
       .addOption(setOption((text) => text))
   )
@@ -37,7 +49,8 @@ export async function resolveScenario(
   flags: ScenarioFlags,
 ): Promise<{ readonly target: Target; readonly scenario: Scenario }> {
   const target = await (flags.new === true ? blankTarget : resolveTarget)(name, flags.lab)
-  const scenario = adjusted(target, flags)
+  const { scenario, adjustments } = adjusted(target, flags)
+  printAdjustments(adjustments)
   if (!target.isStored) return { target, scenario }
   for (const { message } of orUsageError(cannotRun, () => checkNames(target.lab, scenario)))
     printDiagnostic(`lockstep: Warning: ${message}. That name has no effect.`)
@@ -47,26 +60,46 @@ export async function resolveScenario(
 /** The scenario of a target under the options. Throws a `UsageError` that begins with `problem` for a bad setting. */
 export function adjusted(
   { lab, scenario }: Target,
-  { seed: given, flaw = [], set }: ScenarioFlags,
+  { seed: given, flaw = [], failure, set }: ScenarioFlags,
   problem = 'This scenario cannot run with these settings.',
-): Scenario {
+): Adjusted {
   checkFlaws(lab, flaw)
   const chosen = {
     ...scenario,
     ...(given === undefined ? {} : { seed: given }),
     ...(flaw.length === 0 ? {} : { flaws: flaw }),
   }
-  return set === undefined ? chosen : orUsageError(problem, () => withSettings(lab, chosen, set))
+  if (failure !== undefined)
+    return orUsageError(problem, () => underFailure(lab, chosen, failure, set ?? {}))
+  if (set === undefined) return { scenario: chosen, adjustments: [] }
+  return orUsageError(problem, () => changeSettings(lab, chosen, set))
+}
+
+/** The failure is computed for the final design, and settings such as `faults.0.at` then change its faults. */
+function underFailure(
+  lab: Lab,
+  scenario: Scenario,
+  failure: string,
+  set: Readonly<Record<string, string>>,
+): Adjusted {
+  const given = (isOfFault: boolean): typeof set =>
+    Object.fromEntries(
+      Object.entries(set).filter(([name]) => name.startsWith('faults.') === isOfFault),
+    )
+  const designed = changeSettings(lab, { ...scenario, faults: [] }, given(false))
+  const failing = withFailure(lab, designed.scenario, failure)
+  return { ...designed, scenario: withSettings(lab, failing, given(true)) }
 }
 
 /** The command that runs a target under the options. */
 export function runCommandOf(name: string, flags: ScenarioFlags): string {
-  const { lab, seed: given, flaw = [], set = {} } = flags
+  const { lab, seed: given, flaw = [], failure, set = {} } = flags
   const words = [
     name,
     ...(flags.new === true ? ['--new'] : []),
     ...(lab === undefined ? [] : ['--lab', lab]),
     ...flaw.flatMap((one) => ['--flaw', one]),
+    ...(failure === undefined ? [] : ['--failure', failure]),
     ...Object.entries(set).flatMap(([key, value]) => ['--set', `${key}=${value}`]),
     ...(given === undefined ? [] : ['--seed', String(given)]),
   ]

@@ -13,7 +13,9 @@ import {
   swarmScenario,
   withSettings,
 } from '@lockstep/sim'
+import { withoutConflicts } from '@lockstep/sim/internal'
 import { type Command, InvalidArgumentError, Option } from 'commander'
+import { printAdjustments } from './adjustments.ts'
 import { checkFlaws } from './flaws.ts'
 import { repeated, seed, integerBetween } from './terminal/arguments.ts'
 import { printDiagnostic } from './terminal/output.ts'
@@ -104,7 +106,9 @@ function withSwarmSettings(
     Object.hasOwn(lab.config, name) || !(names.includes(name) || name.includes('.'))
   const entries = Object.entries(set)
   const config = { ...scenario.config, ...Object.fromEntries(entries.filter(isConfig)) }
-  const configured = parseScenario({ ...scenario, config }, [lab])
+  const parsed = parseScenario({ ...scenario, config }, [lab])
+  const { scenario: configured, adjustments } = withoutConflicts(lab, parsed, Object.keys(set))
+  printAdjustments(adjustments)
   const others = Object.fromEntries(entries.filter((entry) => !isConfig(entry)))
   if ('seed' in others) throw new UsageError('Choose the first seed with --seed.')
   return entries.every(isConfig) ? configured : withSettings(lab, configured, others)

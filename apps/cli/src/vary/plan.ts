@@ -7,6 +7,7 @@ import {
   type SettingValue,
 } from '@lockstep/sim'
 import { defaultValues, parseValues, type Variant, variantsOf } from '@lockstep/sim/internal'
+import { printAdjustments } from '../adjustments.ts'
 import {
   adjusted,
   orUsageError,
@@ -47,7 +48,7 @@ export async function planOf(
   const problemOf = ({ value }: Variant): string =>
     `This scenario cannot run with ${setting}=${value}.`
   const scenarioOf = (variant: Variant): Scenario =>
-    adjusted(target, flagsOf(variant), problemOf(variant))
+    adjusted(target, flagsOf(variant), problemOf(variant)).scenario
   const given = valuesOf(lab, scenario, setting, list)
   // The lab reads each text as the setting's type, so that 1 and 1.0 are one value, and a number in JSON.
   const typed = given.map((value) => {
@@ -59,6 +60,8 @@ export async function planOf(
   // Only a profile draws other settings for each seed. `execute` builds the participants, and takes no step.
   const distinct = isProfile(scenario.faults) ? variants : variants.slice(0, values.length)
   for (const one of distinct) orUsageError(problemOf(one), () => execute(lab, scenarioOf(one)))
+  for (const one of variants.slice(0, values.length))
+    printAdjustments(adjusted(target, flagsOf(one)).adjustments, `With ${setting}=${one.value}: `)
   const replayOf = (variant: Variant): string => runCommandOf(name, flagsOf(variant))
   return { lab, flaws: scenario.flaws ?? [], setting, values, variants, scenarioOf, replayOf }
 }

@@ -1,0 +1,88 @@
+import { loadLab } from '@lockstep/playground/load-lab'
+import {
+  compareDesigns,
+  type DesignPlanOptions,
+  type Lab,
+  planDesigns,
+  shortScenario,
+} from '@lockstep/sim'
+import { designLimits, partsOf } from '@lockstep/sim/internal'
+import type { Command } from 'commander'
+import { printAdjustments } from '../adjustments.ts'
+import { adjusted, orUsageError, type ScenarioFlags } from '../scenario-options.ts'
+import { integerBetween, repeated, seed } from '../terminal/arguments.ts'
+import { checkCsvFile, writeCsv } from '../terminal/csv-file.ts'
+import { printJson, printLine } from '../terminal/output.ts'
+import { progressBar } from '../terminal/progress-bar.ts'
+import { setOption } from '../terminal/set-option.ts'
+import { UsageError } from '../terminal/usage.ts'
+import { designLines, designRecords, designReport } from './report.ts'
+
+interface DesignsOptions extends Pick<ScenarioFlags, 'seed' | 'flaw' | 'set'> {
+  readonly parts?: string
+  readonly seeds: number
+  readonly csv?: string
+  readonly json?: boolean
+}
+
+const examples = `
+Examples:
+  lockstep designs shop
+  lockstep designs shop --parts tx,log --set stock=conditional --seeds 20`
+
+const noTable = 'There is no table for these options.'
+
+export function addDesigns(program: Command): void {
+  program
+    .command('designs')
+    .description("Runs a lab's designs under each of its failures, and shows which ones break.")
+    .argument('<lab>', 'a lab with parts, such as shop, or a file such as ./my-lab.ts')
+    .option(
+      '--parts <names>',
+      "the parts to combine, such as stock,lock, or 'all'; by default the lab says",
+    )
+    .addOption(setOption((text) => text))
+    .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
+    .option('--seed <number>', 'the first seed', seed)
+    .option(
+      '--seeds <number>',
+      'the most runs of one design under one failure',
+      integerBetween(1, designLimits.seeds),
+      designLimits.usualSeeds,
+    )
+    .option('--csv <file>', 'write the table to a file, one row per design')
+    .option('--json', 'print one JSON document, with a link for each cell')
+    .addHelpText('after', examples)
+    .action(designsCommand)
+}
+
+async function designsCommand(source: string, options: DesignsOptions): Promise<void> {
+  const lab = await loadLab(source)
+  const chosen = choose(lab, options)
+  const { designs, failures, seeds } = orUsageError(noTable, () => planDesigns(lab, chosen))
+  if (options.csv !== undefined) await checkCsvFile(options.csv)
+  const bar = progressBar('runs', designs.length * failures.length * seeds)
+  const table = await compareDesigns(lab, {
+    ...chosen,
+    onProgress: (_, done) => bar.update(done),
+  }).finally(() => bar.stop())
+  if (options.json === true) printJson(designReport(table))
+  else for (const line of designLines(table)) printLine(line)
+  if (options.csv !== undefined) await writeCsv(options.csv, designRecords(table))
+}
+
+/** A part that `--set` gives is fixed, so it is not among those that the lab compares by default. */
+function choose(lab: Lab, options: DesignsOptions): DesignPlanOptions {
+  const usual = orUsageError(noTable, () => planDesigns(lab))
+  const target = { lab, scenario: shortScenario(lab), experiment: undefined, isStored: false }
+  const { scenario, adjustments } = adjusted(target, options)
+  const isSet = (name: string): boolean => Object.hasOwn(options.set ?? {}, name)
+  const named = options.parts === 'all' ? undefined : options.parts?.split(',')
+  const both = named?.find(isSet)
+  if (both !== undefined)
+    throw new UsageError(`--parts compares all values of ${both}, so --set cannot fix it.`)
+  const offered = options.parts === 'all' ? partsOf(lab).map(({ name }) => name) : usual.parts
+  const parts = named ?? offered.filter((name) => !isSet(name))
+  printAdjustments(adjustments.filter((one) => !('setting' in one && parts.includes(one.setting))))
+  return { scenario, parts, fixed: Object.keys(options.set ?? {}), seeds: options.seeds }
+}

@@ -1,0 +1,59 @@
+/** A table of designs as text, JSON and CSV. */
+import { counted } from '@lockstep/process/internal'
+import { type DesignCell, type DesignRow, type DesignTable, encodeLink } from '@lockstep/sim'
+import type { Cell } from '@lockstep/sim/internal'
+import { table } from '../terminal/output.ts'
+
+export function designLines({ scenario, rows, failures, seeds }: DesignTable): readonly string[] {
+  const names = [...new Set(rows.flatMap(({ design }) => Object.keys(design)))]
+  const valueIn = ({ design }: DesignRow, name: string): string => String(design[name] ?? '-')
+  const valuesOf = (name: string): string[] => [...new Set(rows.map((row) => valueIn(row, name)))]
+  const varying = names.filter((name) => valuesOf(name).length > 1)
+  const fixed = names.flatMap((name) => (varying.includes(name) ? [] : `${name}=${valuesOf(name)}`))
+  const body = rows.map((row) => [
+    ...varying.map((name) => valueIn(row, name)),
+    row.is,
+    ...row.cells.map(textOf),
+    ...[row.p50Ms, row.p99Ms].map((ms) => ms?.toFixed(1) ?? '-'),
+    row.availability === null ? '-' : `${(100 * row.availability).toFixed(1)} %`,
+  ])
+  return [
+    `${counted(rows.length, 'design')} of ${scenario.lab}${fixed.length === 0 ? '' : `, with ${fixed.join(' ')}`}`,
+    '',
+    ...table([[...varying, 'verdict', ...failures, 'p50 ms', 'p99 ms', 'available'], ...body]),
+    '',
+    `A cell names the rule that broke within ${counted(seeds, 'seed')} from ${scenario.seed}. Runs that hold are evidence, and no proof.`,
+    'Latency is without a fault, and availability under the worst failure. --json has a link to each run.',
+  ]
+}
+
+export function designReport({ scenario, parts, failures, seeds, rows }: DesignTable): object {
+  const { lab, flaws = [], seed: firstSeed } = scenario
+  const reportOf = ({ failure, is, trials, shown }: DesignCell): object => ({
+    failure,
+    is,
+    runs: trials.length,
+    ...(shown && {
+      seed: shown.scenario.seed,
+      verdict: shown.verdict,
+      link: encodeLink(shown.scenario),
+    }),
+  })
+  const reported = rows.map((row) => ({ ...row, cells: row.cells.map(reportOf) }))
+  return { lab, flaws, parts, failures, firstSeed, seeds, rows: reported }
+}
+
+export function designRecords({ rows }: DesignTable): readonly Readonly<Record<string, Cell>>[] {
+  return rows.map(({ design, is, cells, ...figures }) => ({
+    ...Object.fromEntries(Object.entries(design).map(([name, value]) => [name, String(value)])),
+    verdict: is,
+    ...Object.fromEntries(cells.map((cell) => [`failure.${cell.failure}`, textOf(cell)])),
+    ...figures,
+  }))
+}
+
+function textOf({ shown, trials }: DesignCell): string {
+  if (shown === undefined) return 'does not apply'
+  if (shown.verdict.is === 'violated') return shown.verdict.by
+  return shown.verdict.is === 'unknown' ? 'undecided' : `holds in ${trials.length}`
+}
