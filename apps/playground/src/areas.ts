@@ -3,6 +3,7 @@ import { idLab } from '@lockstep/idgen/lab'
 import { lockLab } from '@lockstep/lock/lab'
 import { experiments as patterns, type TracedExperiment, words } from '@lockstep/patterns/lab'
 import { raftLab } from '@lockstep/raft/lab'
+import { shopLab } from '@lockstep/shop/lab'
 import type { Lab, Words } from '@lockstep/sim'
 import { txLab } from '@lockstep/tx/lab'
 import { zabLab } from '@lockstep/zab/lab'
@@ -13,7 +14,7 @@ import type { QuickStarts } from './session/protocol.ts'
 // and finds the optional parts: `challenges/areas/NAME/{cards,exams}.ts` and `node/gateways/NAME.ts`.
 
 /** The labs of all simulated areas. Adding a lab here registers its area. */
-export const labs: readonly Lab[] = [raftLab, zabLab, treeLab, idLab, lockLab, txLab]
+export const labs: readonly Lab[] = [raftLab, zabLab, treeLab, idLab, lockLab, txLab, shopLab]
 
 /** The home page's quick starts: an experiment to watch, one with a broken rule, and a lab to run live. */
 export const ways: QuickStarts = { see: 'raft-election', break: 'raft-figure-8', live: 'raft' }

@@ -9,4 +9,5 @@ export const lazyLabs = new Map<string, () => Promise<Lab>>([
   ['idgen', async () => (await import('@lockstep/idgen/lab')).idLab],
   ['lock', async () => (await import('@lockstep/lock/lab')).lockLab],
   ['tx', async () => (await import('@lockstep/tx/lab')).txLab],
+  ['shop', async () => (await import('@lockstep/shop/lab')).shopLab],
 ])

@@ -45,6 +45,7 @@ export {
   type RedisConnection,
   type RedisConnectionOptions,
 } from './redis/connect.ts'
+export { tokenNumber } from './short-token.ts'
 export { redisGroup, type RedisGroupOptions } from './redis/group.ts'
 export type { RedisLayout } from './redis/layout.ts'
 

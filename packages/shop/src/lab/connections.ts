@@ -1,0 +1,115 @@
+/** An order service's clients of the servers that its design needs. */
+import {
+  LeasedSnowflake,
+  RaftWorkerLeases,
+  RedisSequence,
+  SegmentIds,
+  UuidV4,
+} from '@lockstep/idgen'
+import { connectCounterRedis, connectIdDatabase } from '@lockstep/idgen/lab'
+import { type Locks, raftLocks, storedLocks } from '@lockstep/lock'
+import { connectRedisLocks, type RedisConnection } from '@lockstep/lock/lab'
+import { zabLocks } from '@lockstep/lock/zab'
+import {
+  type Context,
+  type Message,
+  type NodeId,
+  type ProcessPort,
+  type Randomness,
+  unreachable,
+} from '@lockstep/process'
+import { StoreClient } from '@lockstep/raft'
+import { TreeClient } from '@lockstep/zab'
+import type { Parts } from '../order-steps.ts'
+import type { ShopConfig } from './design.ts'
+import {
+  counterId,
+  idDatabaseId,
+  raftIds,
+  redisLayoutOf,
+  segmentSize,
+  zookeeperIds,
+} from './servers.ts'
+
+const timeouts = { attemptTimeoutMs: 200, timeoutMs: 1_000 }
+const retryMs = 100
+
+/** Repeats something until the servers that it needs are up. */
+export async function untilOpen<Opened>(
+  port: ProcessPort,
+  open: () => Promise<Opened>,
+): Promise<Opened> {
+  for (;;) {
+    try {
+      return await open()
+    } catch {
+      await port.sleep(retryMs)
+    }
+  }
+}
+
+export class Connections {
+  readonly #port: ProcessPort
+  readonly #config: ShopConfig
+  readonly #randomness: Randomness
+  readonly #redis: RedisConnection | undefined
+  #raft: StoreClient | undefined
+
+  constructor(context: Context, port: ProcessPort, config: ShopConfig) {
+    this.#port = port
+    this.#config = config
+    const label = `bytes ${context.incarnation}`
+    this.#randomness = { draw: (bytes) => bytes.set(bytes.map(() => 256 * context.random(label))) }
+    const layout = redisLayoutOf(config)
+    this.#redis = layout && connectRedisLocks(port, layout, { ttlMs: config.ttlMs })
+  }
+
+  get raft(): StoreClient {
+    this.#raft ??= new StoreClient(this.#port, { nodes: raftIds, ...timeouts })
+    return this.#raft
+  }
+
+  /** Dispatches a message that answers no call. */
+  received(from: NodeId, message: Message): void {
+    this.#redis?.received(from, message)
+  }
+
+  async ids(): Promise<Parts['ids']> {
+    const [clock, randomness, tag] = [this.#port, this.#randomness, 'orders']
+    const { ids, ttlMs, waitMs } = this.#config
+    const { segments, floor } = connectIdDatabase(clock, idDatabaseId, { step: segmentSize })
+    switch (ids) {
+      case 'uuid':
+        return new UuidV4({ randomness })
+      case 'database':
+        return { next: async () => (await segments.load(tag, 1)).first }
+      case 'redis':
+        return new RedisSequence({
+          redis: connectCounterRedis(clock, counterId),
+          floor,
+          name: tag,
+          clock,
+        })
+      case 'leaf':
+        return new SegmentIds({ tag, store: segments, clock, randomness })
+      case 'snowflake': {
+        const leases = new RaftWorkerLeases({ raft: this.raft, leaseMs: 5 * ttlMs })
+        const options = { leases, clock, randomness, markAheadMs: ttlMs, waitMaxMs: waitMs }
+        return await untilOpen(clock, () => LeasedSnowflake.open(options))
+      }
+      default:
+        return unreachable(ids)
+    }
+  }
+
+  locks(): Locks | undefined {
+    const { lock, ttlMs } = this.#config
+    const port = this.#port
+    const client = { clock: port, randomness: this.#randomness, client: port.id }
+    if (lock === 'etcd') return raftLocks({ ...client, raft: this.raft, sessionMs: ttlMs })
+    if (lock !== 'zookeeper')
+      return this.#redis && storedLocks({ ...client, store: this.#redis.store })
+    const session = { nodes: zookeeperIds, sessionTimeoutMs: ttlMs, ...timeouts }
+    return zabLocks({ ...client, connect: () => new TreeClient(port, session) })
+  }
+}

@@ -1,0 +1,86 @@
+import type { Form, SettingDeclaration } from '@lockstep/sim'
+import type { ShopOp, ShopValue } from './buyers.ts'
+import { conflictIn, type ShopConfig } from './design.ts'
+import { failures } from './failures.ts'
+
+const parts: readonly SettingDeclaration<ShopConfig>[] = [
+  {
+    name: 'ids',
+    label: 'Order ids',
+    choices: {
+      uuid: 'UUID',
+      database: 'Database',
+      redis: 'Redis INCR',
+      snowflake: 'Snowflake',
+      leaf: 'Leaf',
+    },
+  },
+  {
+    name: 'stock',
+    label: 'Taking from the stock',
+    isCompared: true,
+    choices: { 'read-then-write': 'Read, then write', conditional: 'UPDATE … WHERE n > 0' },
+  },
+  {
+    name: 'lock',
+    label: 'Lock on the item',
+    isCompared: true,
+    choices: {
+      none: 'None',
+      redis: 'Redis',
+      sentinel: 'Sentinel',
+      redlock: 'RedLock',
+      zookeeper: 'ZooKeeper',
+      etcd: 'etcd',
+    },
+  },
+  {
+    name: 'fence',
+    label: 'Fencing token',
+    isCompared: true,
+    choices: { true: 'Checked', false: 'Ignored' },
+  },
+  {
+    name: 'tx',
+    label: 'Transaction',
+    choices: { none: 'None', xa: 'XA', at: 'AT', tcc: 'TCC', saga: 'Saga' },
+  },
+  { name: 'log', label: 'Decision log', choices: { disk: 'One disk', raft: 'Raft' } },
+]
+
+const hasLock = ({ lock }: ShopConfig): boolean => lock !== 'none'
+
+/** The new experiment: buyers arrive at 25 a second for eight seconds. */
+export const form: Form<ShopConfig, ShopOp, ShopValue> = {
+  name: 'The shop',
+  note: 'About 200 buyers want 50 items. Choose each part, then break it.',
+  blank: {
+    load: { clients: 20, fromMs: 1_000, perSecond: 25 },
+    work: { script: [], timeoutMs: 4_000 },
+    healMs: 9_000,
+    quietMs: 1_000,
+  },
+  short: { load: { clients: 20, fromMs: 1_000, perSecond: 25 }, healMs: 3_600 },
+  settings: [
+    ...parts.map((part) => ({ ...part, isPart: true })),
+    { name: 'nodes', label: 'Order services', isServers: true, values: [1, 2, 4] },
+    { name: 'items', label: 'Items on sale' },
+    { name: 'workMs', label: 'Risk check' },
+    { name: 'ttlMs', label: 'TTL of locks and leases' },
+    { name: 'waitMs', label: 'Longest wait for the lock', applies: hasLock },
+    { name: 'timeoutMs', label: 'Transaction timeout', applies: ({ tx }) => tx !== 'none' },
+    { name: 'accounts', label: 'Accounts', isRare: true },
+    { name: 'emptyEvery', label: 'Every nth account is empty', isRare: true },
+    { name: 'losesDisks', label: 'Random faults destroy the services’ disks', isRare: true },
+  ],
+  conflictIn,
+  failures,
+  code: ['order-service', 'order-steps', 'checkout', 'order', 'tables', 'shop-context'].map(
+    (name) => `packages/shop/src/${name}.ts`,
+  ),
+  load: {
+    mix: {},
+    operation: ({ index }, { accounts }) => ({ type: 'buy', buyer: (index % accounts) + 1 }),
+  },
+  leaderMark: 'became leader',
+}

@@ -1,0 +1,82 @@
+import { idLab } from '@lockstep/idgen/lab'
+import { lockLab } from '@lockstep/lock/lab'
+import { raftLab } from '@lockstep/raft/lab'
+import { composeLab, type Lab, paced } from '@lockstep/sim'
+import { treeLab } from '@lockstep/zab/tree-lab'
+import {
+  consoleExamples,
+  generateWork,
+  operationSchema,
+  parseOperation,
+  perform,
+  reportOperation,
+  type ShopOp,
+  type ShopValue,
+} from './buyers.ts'
+import { configSchema, type ShopConfig, shopConfig } from './design.ts'
+import { english } from './english.ts'
+import { randomFaults } from './failures.ts'
+import { flaws } from './flaws.ts'
+import { form } from './form.ts'
+import { glyph } from './glyphs.ts'
+import { groups } from './groups.ts'
+import { legend, name, portrait, summary } from './portraits.ts'
+import { marks, report, requestSpan } from './reports.ts'
+import { role, roles } from './roles.ts'
+import { judges } from './rules.ts'
+import { orderIds } from './servers.ts'
+import { settings } from './settings.ts'
+import { words } from './words.ts'
+
+export type { ShopConfig } from './design.ts'
+
+/** A flash sale. Its settings choose the order ids, the lock, the transactions and their log. */
+export const shopLab: Lab<ShopConfig, ShopOp, ShopValue> = composeLab({
+  name: 'shop',
+  title: 'The shop',
+  labs: [raftLab, treeLab, lockLab, idLab],
+  groups,
+  config: shopConfig,
+  configSchema,
+  op: operationSchema,
+  scenario: {
+    nodes: 2,
+    work: { clients: 6, operations: 42, thinkMs: 450, timeoutMs: 4_000 },
+    faults: { ...randomFaults, encodedShare: 0.25, settings: true },
+    healMs: 3_500,
+    quietMs: 500,
+  },
+  settings,
+  flaws: flaws.map((flaw) => ({
+    name: flaw.name,
+    text: flaw.text,
+    ...(flaw.where && { where: flaw.where }),
+  })),
+  marks,
+  messagesPerOperationMax: 150,
+  generate: generateWork,
+  finalReads: () => [{ type: 'audit' }],
+  client: paced(perform),
+  roles,
+  briefRoles: roles,
+  role,
+  losableDisks: ({ nodes, config }) => (config.losesDisks ? orderIds(nodes) : []),
+  judges,
+  form,
+  words,
+  operation: (op, value) => english.say(reportOperation(op, value)),
+  console: { examples: consoleExamples, parse: parseOperation },
+  views: {
+    legend,
+    glyph,
+    summary,
+    portrait,
+    name,
+    report,
+    reportOperation,
+    requestOf: (op) => (op.type === 'buy' ? `${op.buyer}` : undefined),
+    requestSpan,
+  },
+  // Real disks stall now and then, and a process needs a moment to come back.
+  live: { config: { ttlMs: 3_000, waitMs: 5_000, timeoutMs: 4_000 } },
+})

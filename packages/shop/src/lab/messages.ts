@@ -1,0 +1,65 @@
+import type { Message, Reply } from '@lockstep/process'
+import type { Answer } from '../order.ts'
+
+/** A request. The caller's port assigns the ID. */
+export interface Request extends Message {
+  readonly id: number
+}
+
+/**
+ * The response to `Connect`. A buyer may try another order service until it has a connection, and a connection
+ * carries one request, so that no duplicate message places a second order.
+ */
+export interface Connected extends Reply {
+  readonly type: 'Connected'
+  /** `null` if the service is not ready. */
+  readonly connection: number | null
+}
+
+export interface Buy extends Request {
+  readonly type: 'Buy'
+  readonly connection: number
+  readonly buyer: number
+}
+
+export interface Answered extends Reply {
+  readonly type: 'Answered'
+  readonly answer: Answer
+}
+
+/** An order service's response to `Audit`. */
+export interface Workload extends Reply {
+  readonly type: 'Workload'
+  /** Changes with every order and every restart. */
+  readonly version: string
+  /** The buyers whose orders are unfinished. */
+  readonly buyers: readonly number[]
+  readonly holdsLock: boolean
+}
+
+/** What the shop adds to a request of a bank. */
+export interface Details {
+  readonly buyer: number
+  readonly order: string
+  readonly token?: number
+  /** Replaces the request's amount by the one that leaves this count. */
+  readonly count?: number
+}
+
+/** What one branch does to a table. */
+export interface Write {
+  readonly buyer: number
+  readonly order: string
+  /** The row's value before and after it. */
+  readonly before: number
+  readonly after: number
+}
+
+/** A database's response to `Audit`. */
+export interface Contents extends Reply {
+  readonly type: 'Contents'
+  readonly balances: readonly number[]
+  readonly committed: readonly Write[]
+  /** These hold a lock or a reservation. */
+  readonly open: readonly Write[]
+}

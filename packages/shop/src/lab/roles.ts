@@ -1,0 +1,23 @@
+import type { NodeId } from '@lockstep/process'
+import type { ActiveOrder } from './activity.ts'
+import type { OrderNodeView } from './order-node.ts'
+
+/** The moments at which a fault of an order service does the most harm. */
+const moments: Readonly<Record<string, (order: ActiveOrder) => boolean>> = {
+  /** It has read the stock, and has not written it yet. */
+  reader: ({ count }) => count !== null && count > 0,
+  /** It has taken an item, and waits for the payment. */
+  payer: ({ stage }) => stage === 'pay',
+  /** All three statements have run, and its transaction is ending. */
+  committer: ({ stage }) => stage === 'commit',
+}
+
+export const roles: readonly string[] = Object.keys(moments)
+
+export function role(name: string, views: ReadonlyMap<NodeId, unknown>): NodeId | undefined {
+  const isAt = Object.hasOwn(moments, name) ? moments[name] : undefined
+  for (const [id, view] of views as ReadonlyMap<NodeId, Partial<OrderNodeView>>)
+    if (isAt !== undefined && view.is === 'order service' && view.orders?.some(isAt) === true)
+      return id
+  return undefined
+}

@@ -1,0 +1,98 @@
+import type { History } from '@lockstep/process'
+import { partitionPoint } from '@lockstep/sim/internal'
+import type { Audit } from './audit.ts'
+import type { Bought, ShopOp, ShopValue } from './buyers.ts'
+
+/** One buyer's request. The indexes are places in the history. */
+export interface Attempt {
+  readonly id: number
+  readonly buyer: number
+  readonly invokeIndex: number
+  readonly endIndex: number
+  /** An attempt that still waits is `info` too. */
+  readonly end: 'ok' | 'fail' | 'info'
+  readonly answer?: Bought
+}
+
+type AnsweredAttempt = Attempt & { readonly answer: Bought }
+
+/** A history, indexed for the rules. */
+export class Sale {
+  /** In the order of their requests. */
+  readonly attempts: readonly Attempt[]
+  readonly answered: readonly AnsweredAttempt[]
+  readonly placed: readonly AnsweredAttempt[]
+  /** The audit that ended last, the index of its request, and its id if there is one. */
+  readonly audit: Audit | undefined
+  readonly auditIndex: number = 0
+  readonly auditIds: readonly number[] = []
+  /** The attempts that may have taken an item. */
+  readonly #takers: readonly Attempt[]
+  readonly #attemptsOf = new Map<number, Attempt[]>()
+  readonly #ordersOf = new Map<number, string[]>()
+
+  constructor(history: History<ShopOp, ShopValue>) {
+    const attempts = new Map<number, Attempt>()
+    const invoked = new Map<number, number>()
+    for (const [index, event] of history.entries()) {
+      const { id } = event
+      const attempt = attempts.get(id)
+      if (event.type === 'invoke') {
+        invoked.set(id, index)
+        const waiting = { id, invokeIndex: index, endIndex: history.length, end: 'info' } as const
+        if (event.op.type === 'buy') attempts.set(id, { ...waiting, buyer: event.op.buyer })
+      } else if (event.type === 'ok' && event.value.type === 'audited') {
+        this.audit = event.value
+        this.auditIndex = invoked.get(id) ?? 0
+        this.auditIds = [id]
+      } else if (attempt !== undefined) {
+        const answer = event.type === 'ok' && { answer: event.value as Bought }
+        attempts.set(id, { ...attempt, endIndex: index, end: event.type, ...answer })
+      }
+    }
+    this.attempts = [...attempts.values()]
+    this.answered = this.attempts.filter((one): one is AnsweredAttempt => one.answer !== undefined)
+    this.placed = this.answered.filter(({ answer }) => answer.type === 'placed')
+    this.#takers = this.attempts.filter(({ answer }) => answer?.type !== 'sold-out')
+    for (const attempt of this.attempts) addTo(this.#attemptsOf, attempt.buyer, attempt)
+    for (const { buyer, order } of this.audit?.orders ?? []) addTo(this.#ordersOf, buyer, order)
+  }
+
+  attemptsOf(buyer: number): readonly Attempt[] {
+    return this.#attemptsOf.get(buyer) ?? []
+  }
+
+  /** The attempts that were answered with this order id, or else those of its buyer that got no id. */
+  attemptsFor({
+    buyer,
+    order,
+  }: {
+    readonly buyer: number
+    readonly order: string
+  }): readonly Attempt[] {
+    const own = this.attemptsOf(buyer)
+    const answered = own.filter(({ answer }) => answer?.order === order)
+    return answered.length > 0 ? answered : own.filter(({ answer }) => answer === undefined)
+  }
+
+  /** The ids of a buyer's orders in the audit. */
+  ordersOf(buyer: number): readonly string[] {
+    return this.#ordersOf.get(buyer) ?? []
+  }
+
+  /** How many attempts may have taken an item before this one ended. */
+  takersBefore({ endIndex }: Attempt): number {
+    return partitionPoint(this.#takers, ({ invokeIndex }) => invokeIndex < endIndex)
+  }
+
+  /** How many other attempts of the same buyer had begun when this one ended. */
+  payersBefore({ buyer, endIndex }: Attempt): number {
+    return partitionPoint(this.attemptsOf(buyer), ({ invokeIndex }) => invokeIndex < endIndex) - 1
+  }
+}
+
+function addTo<Item>(lists: Map<number, Item[]>, key: number, item: Item): void {
+  const list = lists.get(key)
+  if (list === undefined) lists.set(key, [item])
+  else list.push(item)
+}
