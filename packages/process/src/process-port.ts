@@ -30,11 +30,15 @@ export class ProcessPort implements Port, InterruptibleClock {
   readonly #idBase: number
   #lastId: number
 
-  constructor(context: Context) {
+  /**
+   * `incarnation` is an integer below 2^20 that no earlier incarnation had. The context's begins at 1 again after a
+   * lost disk, so a process that must survive that draws its own.
+   */
+  constructor(context: Context, incarnation: number = context.incarnation) {
     this.id = context.id
     this.#context = context
     // Numbers never repeat across incarnations, so a late response to an earlier one matches no call.
-    this.#idBase = context.incarnation * callsMax
+    this.#idBase = incarnation * callsMax
     this.#lastId = this.#idBase
   }
 

@@ -1,8 +1,14 @@
 import type { Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
 import { finalReaderId } from '@lockstep/sim'
 import { tableNames } from './database.ts'
-import { openingBalance, type ShopConfig } from './design.ts'
+import { logLeaseMs, openingBalance, type ShopConfig } from './design.ts'
 import type { Contents, Workload, Write } from './messages.ts'
+
+/** A branch in a database, an order in a service, or without a buyer the lock that a service holds. */
+interface Unfinished {
+  readonly at: NodeId
+  readonly buyer: number | null
+}
 
 /** The contents of all three databases at one moment. */
 export interface Audit {
@@ -15,8 +21,8 @@ export interface Audit {
   readonly orders: readonly Pick<Write, 'buyer' | 'order'>[]
   /** What each account has lost, if that is not 0. */
   readonly spent: readonly (readonly [buyer: number, amount: number])[]
-  /** What has stayed unfinished: a branch in a database, or an order or the lock in a service. */
-  readonly stuck: readonly { readonly at: NodeId; readonly buyer: number | null }[]
+  /** All that is unfinished, the oldest first. That one is stuck; the others may only wait for it. */
+  readonly stuck: readonly Unfinished[]
 }
 
 const attemptMs: Milliseconds = 300
@@ -27,7 +33,7 @@ const pauseMs: Milliseconds = 50
  * belong to one moment. `undefined` if there is no such moment in time.
  *
  * The final reader waits for as long as the shop changes, since buyers may still be served. What stays unfinished
- * although nothing has changed for longer than all timeouts together is stuck.
+ * for longer than any timeout or takeover needs is stuck.
  */
 export async function audit(
   port: Port,
@@ -35,21 +41,32 @@ export async function audit(
   config: ShopConfig,
 ): Promise<Audit | undefined> {
   const isFinal = port.id === finalReaderId
-  const { waitMs, timeoutMs, workMs, ttlMs } = config
-  const quietMs = waitMs + 2 * timeoutMs + workMs + 5 * ttlMs
-  let untilMs = port.elapsed() + quietMs
+  const { waitMs, timeoutMs, workMs } = config
+  const longestMs = Math.max(2 * waitMs + 2 * timeoutMs + workMs, 4 * logLeaseMs(config))
+  let changedMs = port.elapsed()
   let before: string | undefined
+  let firstSeen = new Map<string, Milliseconds>()
   for (;;) {
     const reading = await read(port, nodes, config)
-    const isSame = reading !== undefined && reading.version === before
-    if (isSame && reading.audit.stuck.length === 0) return reading.audit
-    if (reading !== undefined && !isSame) {
+    const nowMs = port.elapsed()
+    if (reading !== undefined) {
+      const { stuck } = reading.audit
+      const seenMs = (one: Unfinished): Milliseconds => firstSeen.get(keyOf(one)) ?? nowMs
+      const byAge = stuck.toSorted((a, b) => seenMs(a) - seenMs(b))
+      const [oldest] = byAge
+      const isOver = oldest === undefined || (isFinal && nowMs - seenMs(oldest) >= longestMs)
+      if (reading.version === before && isOver) return { ...reading.audit, stuck: byAge }
+      if (reading.version !== before && isFinal) changedMs = nowMs
+      firstSeen = new Map(stuck.map((one) => [keyOf(one), seenMs(one)]))
       before = reading.version
-      if (isFinal) untilMs = port.elapsed() + quietMs
     }
-    if (port.elapsed() >= untilMs) return isFinal && isSame ? reading.audit : undefined
+    if (nowMs - changedMs > longestMs + 2 * attemptMs) return undefined
     await port.sleep(pauseMs)
   }
+}
+
+function keyOf({ at, buyer }: Unfinished): string {
+  return `${at} ${buyer}`
 }
 
 async function read(

@@ -86,7 +86,7 @@ export const perform: Perform<ShopConfig, ShopOp, ShopValue> = async (
   const request = { type: 'Buy', connection: service.connection, buyer }
   const reply = (await port.call(service.node, request, work.timeoutMs)) as Answered | undefined
   if (reply === undefined)
-    return english.failure(rulesWith(flaws, config).onSilence, { say: 'no-response' })
+    return english.failure(rulesWith(flaws).onSilence, { say: 'no-response' })
   const { answer } = reply
   if (answer.is === 'in-doubt') return english.failure('info', { say: 'answer-in-doubt' })
   const type = answer.is === 'refused' ? answer.reason : answer.is

@@ -11,7 +11,6 @@ import { type Locks, raftLocks, storedLocks } from '@lockstep/lock'
 import { connectRedisLocks, type RedisConnection } from '@lockstep/lock/lab'
 import { zabLocks } from '@lockstep/lock/zab'
 import {
-  type Context,
   type Message,
   type NodeId,
   type ProcessPort,
@@ -55,11 +54,10 @@ export class Connections {
   readonly #redis: RedisConnection | undefined
   #raft: StoreClient | undefined
 
-  constructor(context: Context, port: ProcessPort, config: ShopConfig) {
+  constructor(port: ProcessPort, config: ShopConfig) {
     this.#port = port
     this.#config = config
-    const label = `bytes ${context.incarnation}`
-    this.#randomness = { draw: (bytes) => bytes.set(bytes.map(() => 256 * context.random(label))) }
+    this.#randomness = { draw: (bytes) => bytes.set(bytes.map(() => 256 * port.random('bytes'))) }
     const layout = redisLayoutOf(config)
     this.#redis = layout && connectRedisLocks(port, layout, { ttlMs: config.ttlMs })
   }

@@ -25,7 +25,7 @@ export interface ShopConfig extends Design {
   readonly emptyEvery: number
   /** The duration of the risk check, between reading and writing the stock. */
   readonly workMs: Milliseconds
-  /** How long a lock lasts, or a lease of a worker id or of a log, if its holder falls silent. */
+  /** How long a lock lasts if its holder falls silent. The leases of logs and worker ids are multiples of it. */
   readonly ttlMs: Milliseconds
   /** How long an order waits for the lock. */
   readonly waitMs: Milliseconds
@@ -79,6 +79,11 @@ export const configSchema: v.GenericSchema = v.strictObject({
 /** The money in an account before the sale. */
 export function openingBalance(buyer: number, { emptyEvery }: ShopConfig): number {
   return emptyEvery > 0 && buyer % emptyEvery === 0 ? 0 : 100
+}
+
+/** A service keeps its decision log for longer than its lock, so that a short pause ends no transaction. */
+export function logLeaseMs({ ttlMs }: ShopConfig): Milliseconds {
+  return 3 * ttlMs
 }
 
 /** Whether a coordinator decides the transactions. */

@@ -16,7 +16,7 @@ export const randomFaults: FaultProfile = {
   settings: false,
 }
 
-const outageMs: Milliseconds = 1_200
+const outageMs: Milliseconds = 2_000
 
 /** Soon after the sale opens, and elsewhere for each seed. */
 function startOf({ load, seed }: Sale): Milliseconds {
@@ -40,7 +40,7 @@ function leadersOf({ config }: Sale): readonly string[] {
 function pause(sale: Sale): readonly TimedFault[] {
   const { stock, ttlMs } = sale.config
   const node = stock === 'conditional' ? '@payer' : '@reader'
-  return [{ do: 'pause', node, at: startOf(sale), for: 2 * ttlMs + 100 }]
+  return [{ do: 'pause', node, at: startOf(sale), for: ttlMs + 350 }]
 }
 
 /** An order service loses the databases and the lock's servers, while buyers still reach it. */

@@ -1,7 +1,8 @@
+import type { NodeId } from '@lockstep/process'
 import type { Flaw } from '@lockstep/sim'
 import { type FenceRules, soundFence } from './database.ts'
-import type { ShopConfig } from './design.ts'
 import { type ServiceRules, soundService } from './order-node.ts'
+import { raftIds, zookeeperIds } from './servers.ts'
 
 /** The replaceable rules of the shop, and the flaws of its ensembles. */
 export interface ShopRules {
@@ -30,7 +31,30 @@ const plain = {
   losesDisks: false,
 } as const
 
-/** Deliberate bugs. Each breaks one of the shop's rules, in a design that is safe without it. */
+/**
+ * All servers of the lock crash just after buyer 3 has asked for it, and buyer 4 comes while that order still works.
+ * The first two buyers open the sessions. A fence would hide the lost lock, so there is none.
+ */
+function powerFailure(
+  lock: 'zookeeper' | 'etcd',
+  members: readonly NodeId[],
+): NonNullable<Flaw['where']> {
+  const arrivals = [1_000, 1_000, 8_000, 8_300]
+  const times = { ttlMs: 4_000, workMs: 2_000, waitMs: 4_000, timeoutMs: 4_000 }
+  return {
+    config: { ...plain, stock: 'read-then-write', lock, tx: 'tcc', ...times },
+    net: { delaySpreadMs: 1, tailShare: 0 },
+    disk: { syncMinMs: 60, syncSpreadMs: 20, loseAll: 1 },
+    work: {
+      script: arrivals.map((atMs, index) => [index % 2, atMs, { type: 'buy', buyer: index + 1 }]),
+      timeoutMs: 8_000,
+    },
+    faults: members.map((node) => ({ do: 'crash', node, at: 8_040, for: 10 })),
+    healMs: 9_000,
+  }
+}
+
+/** Deliberate bugs. Each breaks one of the shop's rules, in runs that hold without it. */
 export const flaws: readonly ShopFlaw[] = [
   {
     name: 'ids-from-the-clock',
@@ -83,25 +107,27 @@ export const flaws: readonly ShopFlaw[] = [
       },
     },
   },
+  {
+    name: 'zookeeper-acks-from-memory',
+    text: 'ZooKeeper’s servers acknowledge a proposal before it is on disk, so a power failure loses a lock.',
+    zab: 'ack-from-memory',
+    where: powerFailure('zookeeper', zookeeperIds),
+  },
+  {
+    name: 'raft-acks-before-sync',
+    text: 'Raft’s followers acknowledge an entry before it is on disk, so a power failure loses a lock.',
+    raft: 'ack-before-sync',
+    where: powerFailure('etcd', raftIds),
+  },
 ]
 
-export function rulesWith(names: readonly string[], _config: ShopConfig): ShopRules {
+export function rulesWith(names: readonly string[]): ShopRules {
   const active = flaws.filter(({ name }) => names.includes(name))
   return {
-    service: Object.assign(
-      {},
-      soundService,
-      ...active.map(({ service }) => service),
-    ) as ServiceRules,
+    service: active.reduce((rules, { service }) => ({ ...rules, ...service }), soundService),
     fence: active.find((one) => one.fence)?.fence ?? soundFence,
     onSilence: active.find((one) => one.onSilence)?.onSilence ?? 'info',
-    raft: [
-      ...active.flatMap(({ raft }) => raft ?? []),
-      ...names.filter((n) => n.startsWith('xr-')).map((n) => n.slice(3)),
-    ],
-    zab: [
-      ...active.flatMap(({ zab }) => zab ?? []),
-      ...names.filter((n) => n.startsWith('xz-')).map((n) => n.slice(3)),
-    ],
+    raft: active.flatMap(({ raft }) => raft ?? []),
+    zab: active.flatMap(({ zab }) => zab ?? []),
   }
 }

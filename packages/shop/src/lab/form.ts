@@ -60,7 +60,7 @@ export const form: Form<ShopConfig, ShopOp, ShopValue> = {
     healMs: 9_000,
     quietMs: 1_000,
   },
-  short: { load: { clients: 20, fromMs: 1_000, perSecond: 25 }, healMs: 3_600 },
+  short: { load: { clients: 20, fromMs: 1_000, perSecond: 25 }, healMs: 3_800 },
   settings: [
     ...parts.map((part) => ({ ...part, isPart: true })),
     { name: 'nodes', label: 'Order services', isServers: true, values: [1, 2, 4] },

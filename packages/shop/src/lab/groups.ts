@@ -27,7 +27,7 @@ export function groups({
   config,
   flaws,
 }: ResolvedScenario<ShopConfig, ShopOp>): readonly Group[] {
-  const rules = rulesWith(flaws, config)
+  const rules = rulesWith(flaws)
   const nodes = orderIds(count)
   const tables = tableNames.map(
     (name): Group => ({

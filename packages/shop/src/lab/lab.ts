@@ -23,7 +23,7 @@ import { groups } from './groups.ts'
 import { legend, name, portrait, summary } from './portraits.ts'
 import { marks, report, requestSpan } from './reports.ts'
 import { role, roles } from './roles.ts'
-import { judges } from './rules.ts'
+import { judges, somebodyServed } from './rules.ts'
 import { orderIds } from './servers.ts'
 import { settings } from './settings.ts'
 import { words } from './words.ts'
@@ -62,6 +62,7 @@ export const shopLab: Lab<ShopConfig, ShopOp, ShopValue> = composeLab({
   role,
   losableDisks: ({ nodes, config }) => (config.losesDisks ? orderIds(nodes) : []),
   judges,
+  demands: [somebodyServed],
   form,
   words,
   operation: (op, value) => english.say(reportOperation(op, value)),

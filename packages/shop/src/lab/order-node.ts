@@ -22,7 +22,7 @@ import type { OrderSteps, Parts } from '../order-steps.ts'
 import { shopContext } from '../shop-context.ts'
 import { type ActiveOrder, Activity } from './activity.ts'
 import { Connections } from './connections.ts'
-import type { ShopConfig } from './design.ts'
+import { logLeaseMs, type ShopConfig } from './design.ts'
 import type { Answered, Buy, Connected, Request, Workload } from './messages.ts'
 import { RemoteTables } from './remote-tables.ts'
 import { ReplicatedCoordinator } from './replicated-coordinator.ts'
@@ -51,13 +51,15 @@ export interface OrderNodeOptions {
 
 /** A connection is forgotten after this many newer ones. */
 const connectionsMax = 10_000
-/** Connections of different incarnations never have the same number. */
-const connectionsPerIncarnation = 2 ** 32
+const connectionsPerInstance = 2 ** 32
+const instancesMax = 2 ** 20
 
 export class OrderNode implements Process {
   readonly leavesPromises = true
   readonly #context: Context
   readonly #options: OrderNodeOptions
+  /** Tells this incarnation from earlier ones. Their count begins again with a new disk. */
+  readonly #instance: number
   readonly #port: ProcessPort
   readonly #servers: Connections
   readonly #activity: Activity
@@ -70,10 +72,11 @@ export class OrderNode implements Process {
   constructor(context: Context, options: OrderNodeOptions) {
     this.#context = context
     this.#options = options
-    this.#port = new ProcessPort(context)
-    this.#servers = new Connections(context, this.#port, options.config)
+    this.#instance = Math.floor(context.random('instance') * instancesMax)
+    this.#port = new ProcessPort(context, this.#instance)
+    this.#servers = new Connections(this.#port, options.config)
     this.#activity = new Activity(context, options.config)
-    this.#nextConnection = context.incarnation * connectionsPerIncarnation
+    this.#nextConnection = this.#instance * connectionsPerInstance
   }
 
   start(saved: RecoveredState<unknown, unknown>): void {
@@ -149,7 +152,7 @@ export class OrderNode implements Process {
       let statements = 0
       return plainCheckout(
         steps,
-        tables.plain(() => `${context.id}.${context.incarnation}.${++statements}`),
+        tables.plain(() => `${context.id}.${this.#instance}.${++statements}`),
       )
     }
     const common = {
@@ -176,7 +179,7 @@ export class OrderNode implements Process {
     const replicated = new ReplicatedCoordinator({
       port: clock,
       store: this.#servers.raft,
-      leaseMs: ttlMs,
+      leaseMs: logLeaseMs(config),
       coordinator: options,
       tookOver: (peer) => context.mark('took over a log', { peer }),
     })
@@ -202,15 +205,15 @@ export class OrderNode implements Process {
     this.#context.send(from, answered)
   }
 
-  /** A service that is still starting has not read its log, so it does not know its work. */
+  /** A service that is not ready may not know its work. One that never gets ready thereby fails the audit. */
   #onAudit(from: NodeId, re: number): void {
-    if (this.#service === undefined) return
+    if (!this.#isReady) return
     const { orders, locks, begun } = this.#activity
     const sagas = this.#sagas?.unfinished.map(({ input }) => input as Order) ?? []
     const workload: Workload = {
       type: 'Workload',
       re,
-      version: `${this.#context.incarnation}.${begun}`,
+      version: `${this.#instance}.${begun}`,
       buyers: [...new Set([...orders, ...sagas].map(({ buyer }) => buyer))],
       holdsLock: locks.some((lock) => lock.isHeld()),
     }

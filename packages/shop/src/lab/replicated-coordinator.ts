@@ -50,12 +50,14 @@ export class ReplicatedCoordinator implements Pick<Coordinator<Databases>, 'run'
   /** Whenever a peer's lease expires, finishes its transactions, and then leaves it time to return. */
   async standBy(peer: NodeId): Promise<never> {
     const { port, leaseMs, tookOver } = this.#options
+    // A log that was never opened has no lease to wait for.
+    await port.sleep(leaseMs)
     for (;;) {
-      await port.sleep(3 * leaseMs)
       const { coordinator } = await this.#open(peer)
       tookOver(peer)
       await coordinator.recover()
       await coordinator.close()
+      await port.sleep(leaseMs)
     }
   }
 

@@ -1,6 +1,6 @@
 /** The shop's business rules, as checkers of what the buyers were told and of what the audit found. */
 import type { Fact, History, Verdict } from '@lockstep/process'
-import type { Judge } from '@lockstep/sim'
+import type { Demand, Judge } from '@lockstep/sim'
 import { price } from '../order.ts'
 import type { Audit } from './audit.ts'
 import type { ShopOp, ShopValue } from './buyers.ts'
@@ -173,3 +173,13 @@ export const judges: readonly Judge<ShopOp, ShopValue>[] = [
   judgeOf('every answer true', answersTrue),
   judgeOf('nothing left reserved', nothingLeft),
 ]
+
+/** A shop that serves nobody breaks no rule. Without a fault to blame, such a run decides nothing. */
+export const somebodyServed: Demand<ShopOp, ShopValue> = {
+  judge(history, { faults = [] }) {
+    const { attempts, answered } = new Sale(history)
+    const fact = { say: 'served', n: answered.length, all: attempts.length }
+    const isIdle = faults.length === 0 && attempts.length > 0 && answered.length === 0
+    return isIdle ? verdicts.unknown('somebody served', fact) : verdicts.holds(fact)
+  },
+}

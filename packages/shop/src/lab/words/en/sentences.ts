@@ -99,6 +99,7 @@ export const sentences: Sentences = {
   'holds-money': 'Money is conserved: {paid} paid, all of it for orders',
   'holds-ids': 'No id twice among {n} {n?order|orders}',
   'holds-answers': '{n} true {n?answer|answers}, {unknown} unknown',
+  served: '{n} of {all} {all?buyer|buyers} got an order, or a final no',
   'holds-released': 'Nothing is left locked or reserved',
   oversold: 'Oversold: {sold} orders for {items} {items?item|items}',
   inflated: 'Oversold: {sold} of {items} are sold, and the stock still offers {left}',

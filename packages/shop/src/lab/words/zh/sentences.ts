@@ -99,6 +99,7 @@ export const sentences: Sentences = {
   'holds-money': '资金守恒：共扣款 {paid}，笔笔都有订单',
   'holds-ids': '{n} 个订单号互不重复',
   'holds-answers': '{n} 个答复属实，{unknown} 个结果未知',
+  served: '{all} 位买家中有 {n} 位下单成功或得到明确的拒绝',
   'holds-released': '没有遗留的锁或冻结',
   oversold: '超卖：{items} 件商品卖出了 {sold} 单',
   inflated: '超卖：{items} 件已售出 {sold} 件，库存却还有 {left} 件',
