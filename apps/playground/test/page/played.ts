@@ -3,8 +3,7 @@ import { Run } from '../../src/page/run/run.ts'
 import { Page } from '../session/page.ts'
 
 /** A complete run as the page holds it, its verdicts, and the session that ran it. */
-export async function played(scenario: Scenario) {
-  const page = new Page()
+export async function played(scenario: Scenario, page = new Page()) {
   const judged = await page.run({ type: 'open', scenario })
   if (page.opened === undefined || judged.type === 'refused') throw new Error('not opened')
   const run = new Run(page.opened)

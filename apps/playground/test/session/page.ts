@@ -1,6 +1,6 @@
 import type { TraceEvent } from '@lockstep/process'
 import { labs, tracedAreas, ways } from '../../src/areas.ts'
-import { libraryOf } from '../../src/session/library.ts'
+import { type Library, libraryOf } from '../../src/session/library.ts'
 import type { FromSession, ToSession } from '../../src/session/protocol.ts'
 import { type GoLive, Session } from '../../src/session/session.ts'
 
@@ -25,7 +25,11 @@ export class Page {
 
   /** `lens` may change a message of the session before it arrives. */
   constructor(
-    options: { readonly goLive?: GoLive; readonly lens?: (m: FromSession) => FromSession } = {},
+    options: {
+      readonly goLive?: GoLive
+      readonly library?: Library
+      readonly lens?: (m: FromSession) => FromSession
+    } = {},
   ) {
     const { lens = (message) => message, ...rest } = options
     this.#session = new Session({

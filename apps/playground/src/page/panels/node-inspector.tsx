@@ -5,6 +5,7 @@ import { useApp } from '../app/context.ts'
 import { nodeActions } from '../app/actions.ts'
 import { memberActions } from '../app/members.ts'
 import { createNodeViews } from '../app/node-views.ts'
+import type { Run } from '../run/run.ts'
 import { appearanceAt } from '../stage/appearance.ts'
 import { translateName, texts } from '../texts.ts'
 import { ActionButtons } from '../parts/action-buttons.tsx'
@@ -57,7 +58,7 @@ export function NodeInspector(props: { id: NodeId }): JSX.Element {
               <LogTable
                 rows={it().log}
                 log={appearance()?.summary?.log}
-                epoch={model.run()?.header.epoch ?? ''}
+                epoch={epochWordAt(model.run(), props.id)}
               />
               <details class="state">
                 <summary>{texts.inspector.view}</summary>
@@ -116,4 +117,10 @@ function Timers(props: { node: NodeView }): JSX.Element {
       </dl>
     </Show>
   )
+}
+
+/** In a composed lab, each group has its own word for epochs. */
+function epochWordAt(run: Run | undefined, id: NodeId): string {
+  const group = run?.header.system?.groups.find(({ members }) => members.includes(id))
+  return group?.epoch ?? run?.header.epoch ?? ''
 }

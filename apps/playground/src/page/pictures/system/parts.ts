@@ -60,6 +60,8 @@ export function membersOf({ run, moment }: PictureInput, group: GroupOutline): r
     return {
       ...appearance,
       status,
+      // A lab that has no epochs gets this note by default.
+      note: appearance.summary?.note === `${run.header.epoch} 0` ? '' : appearance.note,
       label: labelOf(id, members.length),
       isCutOff: unreachable.length > (members.length - 1) / 2,
       rows: kept.flatMap((box) => shownBox(speaker, box).rows).slice(0, rowsShown(group)),

@@ -1,0 +1,172 @@
+import type { TimedFault } from '@lockstep/process'
+import fc from 'fast-check'
+import { beforeAll, describe, expect, test } from 'vitest'
+import { ways } from '../../src/areas.ts'
+import { logSetupsOf } from '../../src/page/pictures/groups.ts'
+import { logTable } from '../../src/page/pictures/logs/table.ts'
+import {
+  defaultPictures,
+  kindsOf,
+  type PictureInput,
+  setupOf,
+} from '../../src/page/pictures/picture-input.ts'
+import { callsOf, clientsBox, gridOf, stackOf } from '../../src/page/pictures/system/layout.ts'
+import { arrowsOf, membersOf } from '../../src/page/pictures/system/parts.ts'
+import { rulesAt } from '../../src/page/pictures/system/rules.ts'
+import {
+  evidenceOf,
+  latestOf,
+  requestsAt,
+  slowestOf,
+  waterfallOf,
+} from '../../src/page/pictures/system/waterfall.ts'
+import { libraryOf } from '../../src/session/library.ts'
+import lab from '../composed-lab.ts'
+import { Page } from '../session/page.ts'
+import { type Played, played } from './played.ts'
+
+const faults: readonly TimedFault[] = [
+  { do: 'crash', node: 'counter', at: 900, for: 20 },
+  { do: 'crash', node: '@raft-leader', at: 1300, for: 50 },
+  { do: 'isolate', node: 'z1', at: 1800, for: 100 },
+  { do: 'isolate', node: 'counter', at: 1800, for: 100 },
+]
+
+let whole: Played
+
+beforeAll(async () => {
+  const library = libraryOf({ labs: [lab], tracedAreas: [] }, ways)
+  const work = { clients: 2, operations: 20, thinkMs: 200, timeoutMs: 4000 }
+  whole = await played({ ...lab.scenario, work, faults }, new Page({ library }))
+})
+
+function inputAt(row: number): PictureInput {
+  const { run, verdicts } = whole
+  return { ...setupOf(run, {}, 0, verdicts), moment: { row, at: run.timeOf(row) } }
+}
+
+const atMs = (ms: number): PictureInput => inputAt(whole.run.rowAt(ms * 1000))
+const atEnd = (): PictureInput => inputAt(whole.run.length - 1)
+const groups = () => whole.run.header.system?.groups ?? []
+
+describe('the layout of an architecture', () => {
+  const systems = fc
+    .array(fc.tuple(fc.uniqueArray(fc.nat(8)), fc.integer({ min: 1, max: 3 })), {
+      minLength: 1,
+      maxLength: 9,
+    })
+    .map((all) =>
+      all.map(([called, size], i) => ({
+        name: `g${i}`,
+        calls: called.flatMap((other) => (other < all.length ? [`g${other}`] : [])),
+        members: Array.from({ length: size }, (_, n) => `g${i}n${n}`),
+      })),
+    )
+  const stars = systems.map((all) =>
+    all.map((one, i) => ({ ...one, calls: i === 0 ? all.slice(1).map(({ name }) => name) : [] })),
+  )
+
+  test('gives each box its own cell and the clients an arrow, whoever calls whom', () => {
+    fc.assert(
+      fc.property(fc.oneof(systems, stars), (parts) => {
+        for (const cells of [gridOf(parts), stackOf(parts)]) {
+          expect(new Set(cells.keys())).toEqual(
+            new Set([clientsBox, ...parts.map(({ name }) => name)]),
+          )
+          expect(
+            new Set(Array.from(cells.values(), (one) => `${one.column} ${one.row}`)).size,
+          ).toBe(cells.size)
+          expect(cells.get(clientsBox)?.column).toBe(1)
+        }
+        expect(callsOf(parts)[0]?.from).toBe(clientsBox)
+      }),
+    )
+  })
+})
+
+describe('the picture of a composed lab', () => {
+  test('is its architecture by default', () => {
+    expect(defaultPictures(kindsOf(whole.run))).toEqual(['system'])
+    expect(whole.run.header.system?.roles).toEqual(['zookeeper-leader', 'raft-leader'])
+  })
+
+  test("has a table for each group's logs, where one table would see a conflict", () => {
+    const input = atEnd()
+    expect(logTable(input, 1000).conflicts).not.toEqual([])
+    const tables = logSetupsOf(input).map((one) => logTable(one, 1000))
+    expect(tables.map(({ lines, conflicts }) => [lines.length, conflicts])).toEqual([
+      [3, []],
+      [5, []],
+    ])
+    expect(tables.map(({ lines }) => lines[0]?.notes[1])).toEqual(['epoch 1', 'term 2'])
+    expect(tables[1]?.lines[0]?.cells.at(-1)?.stamp).toBe('t2')
+  })
+
+  test('shows cut links on the arrows and within a group', () => {
+    const input = atMs(1890)
+    expect(arrowsOf(input, groups()).map(({ to, cut }) => `${to} ${cut}`)).toEqual([
+      'service none',
+      'zookeeper some',
+      'raft none',
+      'counter all',
+    ])
+    const members = groups().flatMap((group) => membersOf(input, group))
+    expect(members.filter(({ isCutOff }) => isCutOff).map(({ id }) => id)).toEqual(['z1'])
+  })
+
+  test('lights an arrow while its message is in flight', () => {
+    const flight = whole.run.flights.all.find(({ name }) => name === 'Count')
+    const isBusy = (row = 0) => arrowsOf(inputAt(row), groups()).at(-1)?.isBusy
+    expect([isBusy((flight?.row ?? 0) - 1), isBusy(flight?.row)]).toEqual([false, true])
+  })
+
+  test('shows what a single server holds, until it crashes', () => {
+    const rowsAt = (ms: number) =>
+      groups().flatMap((group) => membersOf(atMs(ms), group).flatMap(({ rows }) => rows))
+    expect(rowsAt(890)).toMatchObject([{ name: 'count' }])
+    expect(rowsAt(915)).toEqual([])
+  })
+
+  test('hides a verdict until its moment', () => {
+    const standings = (row: number) =>
+      rulesAt(inputAt(row), whole.verdicts).map(({ standing }) => standing)
+    const row = atEnd().findings[0]?.row ?? 0
+    expect(standings(row - 1)).toEqual(['pending', 'pending'])
+    expect(standings(row)).toEqual(['pending', 'violated'])
+    expect(standings(whole.run.length - 1)).toEqual(['unchecked', 'violated'])
+    expect(evidenceOf(inputAt(row - 1), requestsAt(inputAt(row - 1)))).toEqual([])
+    expect(evidenceOf(inputAt(row), requestsAt(inputAt(row)))).toHaveLength(2)
+  })
+
+  test("follows a request's parts in their order, and never shows the future", () => {
+    fc.assert(
+      fc.property(fc.nat(whole.run.length - 1), (row) => {
+        const input = inputAt(row)
+        for (const card of requestsAt(input)) {
+          const bars = waterfallOf(input, card)?.bars ?? []
+          const reported = whole.run.trace.requestSpans.filter(
+            (span) => span.request === card.request && span.row <= row,
+          )
+          expect(bars.map(({ group }) => group)).toEqual(reported.map(({ group }) => group))
+          expect(bars.every(({ from, to }) => 0 <= from && from <= to && to <= 1)).toBe(true)
+        }
+      }),
+    )
+  })
+
+  test('offers the latest request, and the slowest, with the lessons of its parts', () => {
+    const span = whole.run.trace.requestSpans[7]
+    const then = inputAt(span?.row ?? 0)
+    expect(latestOf(then, requestsAt(then))?.request).toBe(span?.request)
+    const input = atEnd()
+    const slowest = slowestOf(input, requestsAt(input))
+    const waterfall = slowest && waterfallOf(input, slowest)
+    const times = whole.run.operations.map(({ invokedAt, endedAt = 0 }) => endedAt - invokedAt)
+    expect(waterfall?.took).toBe(Math.max(...times))
+    expect(waterfall?.bars.map(({ lesson }) => lesson)).toEqual([
+      'zk-znodes',
+      'raft-log-replication',
+      undefined,
+    ])
+  })
+})
