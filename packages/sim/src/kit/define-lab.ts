@@ -78,6 +78,7 @@ interface OptionalFields<Config, Op, Value>
       | 'knobs'
       | 'finalReads'
       | 'roles'
+      | 'briefRoles'
       | 'role'
       | 'invariants'
       | 'demands'
