@@ -15,8 +15,13 @@ import type { QuickStarts } from './session/protocol.ts'
 /** The labs of all simulated areas. Adding a lab here registers its area. */
 export const labs: readonly Lab[] = [raftLab, zabLab, treeLab, idLab, lockLab, txLab]
 
-/** The home page's quick starts: an experiment to watch, one with a broken rule, and a lab to run live. */
-export const ways: QuickStarts = { see: 'raft-election', break: 'raft-figure-8', live: 'raft' }
+/** The home page's quick starts: an experiment to watch, one with a broken rule, a lab to run live, and the shop. */
+export const ways: QuickStarts = {
+  see: 'raft-election',
+  break: 'raft-figure-8',
+  live: 'raft',
+  shop: 'shop',
+}
 
 /** Looks up a lab by name. Throws a `RangeError` that lists the valid names. */
 export function labNamed(name: string): Lab {

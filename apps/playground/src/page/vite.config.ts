@@ -33,12 +33,15 @@ const sources = {
   define: { 'typeof process': '"undefined"' },
 }
 
+/** Each worker's build gets the same plugin, because describing the areas takes seconds. */
+const areas = splitAreas()
+
 /** The page is static files that work under any path. */
 export default defineConfig({
   ...sources,
   base: './',
   plugins: [storeLessons(), solid(), preloadMain, sandbox(sources)],
-  worker: { format: 'es', plugins: () => [splitAreas()] },
+  worker: { format: 'es', plugins: () => [areas] },
   build: {
     target: 'es2023',
     outDir: '../../dist/page',

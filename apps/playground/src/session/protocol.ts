@@ -305,6 +305,8 @@ export interface QuickStarts {
   readonly break: string
   /** The name of a lab to run for real. */
   readonly live: string
+  /** The name of the lab that wires all areas together. It is shown only if the catalogue has it. */
+  readonly shop?: string
 }
 
 /** The largest live cluster that the page can show. */

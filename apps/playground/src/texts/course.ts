@@ -26,11 +26,6 @@ export const course = {
   quizOf: (chapter: string) => `Quiz: ${chapter}`,
   sheetOf: (chapter: string) => `Review sheet: ${chapter}`,
   review: 'Review',
-  noneWrong:
-    'Each chapter has a quiz of interview questions. Those that you get wrong come back here.',
-  wrongOnes: (n: number) =>
-    `${n} ${n === 1 ? 'question waits' : 'questions wait'} for another try.`,
-  tryAgain: 'Try them again',
   stored: 'Your progress stays in this browser. Export it as a backup, or for another device.',
   export: 'Export progress',
   import: 'Import',

@@ -27,16 +27,10 @@ export const reader = {
   },
   home: {
     open: 'First page',
-    title: 'Distributed systems: run them, break them, understand them.',
-    lead: 'Consensus, locks, transactions, IDs, Spring and design patterns. Every lesson runs real code, and a checker judges every result.',
     search: 'Search for a topic',
     searchHint: 'Search: 2PC, zxid, Redlock, AOP…',
     notFound: (query: string) =>
       `No lesson mentions “${query}”. Try a shorter term, in English or Chinese.`,
-    see: { title: 'See an election', text: 'Five nodes choose a leader.' },
-    break: { title: 'Break a rule', text: 'A write is acknowledged, and then it is lost.' },
-    live: { title: 'Run a live cluster', text: 'Start processes, kill one, and keep writing.' },
-    newExperiment: 'New experiment',
     liveElsewhere:
       'This page cannot start processes. Run “npm start” in a copy of Lockstep on your own machine, and open its page.',
     api: 'Guides and API',

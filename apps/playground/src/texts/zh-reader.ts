@@ -28,15 +28,9 @@ export const readerZh: typeof reader = {
   },
   home: {
     open: '首页',
-    title: '看懂分布式系统：运行它，破坏它，理解它。',
-    lead: '共识、锁、事务、ID、Spring 与设计模式。每一课运行的都是真实代码，每个结果都由检查器判定。',
     search: '搜索知识点',
     searchHint: '搜索：2PC、zxid、雪花算法、循环依赖…',
     notFound: (query) => `没有课程提到“${query}”。请换一个更短的词，中英文均可。`,
-    see: { title: '观看一次选举', text: '五个节点选出一个 Leader。' },
-    break: { title: '破坏一条规则', text: '一次写入得到了确认，然后丢失了。' },
-    live: { title: '运行真实集群', text: '启动进程，强制结束一个，继续写入。' },
-    newExperiment: '新建实验',
     liveElsewhere:
       '这个页面无法启动进程。请在自己机器上的 Lockstep 副本中运行“npm start”，然后打开它的页面。',
     api: '指南与 API',

@@ -5,6 +5,7 @@ import { chapters } from '../../src/page/app/course.ts'
 import { progressText } from '../../src/page/app/progress-file.ts'
 import { questions } from '../../src/page/review/questions.ts'
 import { course as texts } from '../../src/texts/course.ts'
+import { home } from '../../src/texts/home.ts'
 import { findChromium, Playground } from './browser.ts'
 
 /** Goes through the steps of the open lesson. */
@@ -105,7 +106,7 @@ describe.skipIf(!findChromium())('a reader of the course', () => {
     await other.getByText(texts.nothingNew).first().waitFor()
     const later = progressText({ finished: [], right: [], wrong: ['holder', 'a-later-question'] })
     await upload('later.json', Buffer.from(later))
-    await other.getByText(texts.wrongOnes(1)).waitFor()
+    await other.getByText(home.learn.review(1)).waitFor()
     await other.close()
   })
 

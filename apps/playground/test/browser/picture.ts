@@ -13,7 +13,7 @@ const playground = await Playground.start()
 try {
   for (const [lang, ending] of endings) {
     const { page } = await playground.open(`?lang=${lang}`)
-    await page.getByTestId('continue').waitFor()
+    await page.locator('.hero-node[data-is="leader"]').waitFor()
     await page.screenshot({ path: join(docs, `map${ending}`) })
     await showStep(page, { lang, experiment: 'lock-pause', step: '7' })
     await page.screenshot({ path: join(docs, `playground${ending}`) })

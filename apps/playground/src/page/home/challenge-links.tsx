@@ -16,6 +16,11 @@ export function createCards(): Accessor<readonly ChallengeCard[]> {
   return all
 }
 
+/** Leaves out the blank page, which has no task. */
+export function gradedAmong(cards: readonly ChallengeCard[]): readonly ChallengeCard[] {
+  return cards.filter(({ id }) => id !== 'blank')
+}
+
 /** The challenges that follow the lesson. */
 export function LessonChallenges(): JSX.Element {
   const { model } = useApp()

@@ -4,7 +4,7 @@ import { challengeTexts } from '../app/challenge-texts.ts'
 import { passKey } from '../app/challenge-words.ts'
 import { useApp } from '../app/context.ts'
 import { Link } from '../parts/link.tsx'
-import { createCards, Titles } from './challenge-links.tsx'
+import { createCards, gradedAmong, Titles } from './challenge-links.tsx'
 import { Sketch } from './sketch.tsx'
 
 const onMap = ['lock-fence', 'raft-commit', 'at-most-once', 'abd-register', 'paxos', 'blank']
@@ -13,7 +13,7 @@ const onMap = ['lock-fence', 'raft-commit', 'at-most-once', 'abd-register', 'pax
 export function ChallengeTile(): JSX.Element {
   const { finished } = useApp()
   const cards = createCards()
-  const graded = (): readonly ChallengeCard[] => cards().filter(({ id }) => id !== 'blank')
+  const graded = (): readonly ChallengeCard[] => gradedAmong(cards())
   const passed = (): number => graded().filter((card) => finished.ids().has(passKey(card))).length
   return (
     <section>

@@ -15,20 +15,16 @@ function hasTitle(model: Model, { id }: ExperimentCard): boolean {
   return id in model.words().experiments
 }
 
-/** The button to the next lesson of the course. */
+/** The link to the next lesson of the course, or to the course once it is complete. */
 export function Continue(): JSX.Element {
   const { model, finished } = useApp()
   const card = () =>
     cardsOf(model, [nextLesson(finished.ids()) ?? '']).find((one) => hasTitle(model, one))
   const hasBegun = (): boolean => coreLessons.some((id) => finished.ids().has(id))
   return (
-    <Show when={card()}>
+    <Show when={card()} fallback={<Link to={{ tab: 'course' }}>{texts.course.tabs.course}</Link>}>
       {(next) => (
-        <Link
-          to={{ screen: 'lesson', experiment: next().id }}
-          class="button large primary"
-          data-testid="continue"
-        >
+        <Link to={{ screen: 'lesson', experiment: next().id }} data-testid="continue">
           {hasBegun() ? texts.course.resume(termOf(titleOf(model, next()))) : texts.course.begin}
         </Link>
       )}

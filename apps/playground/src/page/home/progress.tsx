@@ -1,17 +1,13 @@
-import { type JSX, Show } from 'solid-js'
+import type { JSX } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { coreLessons } from '../app/course.ts'
 import { progressBytesMax, progressText, readProgress } from '../app/progress-file.ts'
 import { readFile } from '../app/read-file.ts'
 import { saveFile } from '../app/save-file.ts'
-import { download } from '../parts/download.tsx'
-import { Link } from '../parts/link.tsx'
 import { applyChange, changeByImport } from '../review/answers.ts'
 import { texts } from '../texts.ts'
 
-const questions = download(() => import('../review/questions.ts'))
-
-/** Beside the course: the questions that wait for another try, and the progress as a file. */
+/** Beside the course: the reader's progress, which can be saved as a file. */
 export function Progress(): JSX.Element {
   const { model, finished, answered } = useApp()
   const { right, wrong } = answered
@@ -40,14 +36,6 @@ export function Progress(): JSX.Element {
   return (
     <div class="progress">
       <section>
-        <h2>{texts.course.review}</h2>
-        <Show when={wrong.ids().size > 0} fallback={<MissedQuestions count={0} />}>
-          <questions.Show>
-            {({ questionsAmong }) => <MissedQuestions count={questionsAmong(wrong.ids()).length} />}
-          </questions.Show>
-        </Show>
-      </section>
-      <section>
         <h2>{texts.home.progress(done(), coreLessons.length)}</h2>
         <p>{texts.course.stored}</p>
         <div class="row">
@@ -73,16 +61,5 @@ export function Progress(): JSX.Element {
         />
       </section>
     </div>
-  )
-}
-
-function MissedQuestions(props: { count: number }): JSX.Element {
-  return (
-    <Show when={props.count > 0} fallback={<p>{texts.course.noneWrong}</p>}>
-      <p>{texts.course.wrongOnes(props.count)}</p>
-      <Link to={{ tab: 'quiz' }} class="button" data-testid="to-wrong">
-        {texts.course.tryAgain}
-      </Link>
-    </Show>
   )
 }

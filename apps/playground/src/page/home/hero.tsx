@@ -1,0 +1,27 @@
+import type { JSX } from 'solid-js'
+import { Cluster } from './cluster/cluster.tsx'
+import { slowdown } from './cluster/player.ts'
+import { QuickStart } from './quick-start.tsx'
+import { Search } from './search.tsx'
+import { homeTexts } from './texts.ts'
+
+/** The top of the first page: what Lockstep is, the search, and a cluster to break. */
+export function Hero(props: { isIdle: boolean }): JSX.Element {
+  return (
+    <div class="hero">
+      <div class="hero-words">
+        <h1>{homeTexts.title}</h1>
+        <p class="lead">{homeTexts.lead}</p>
+        <p class="lead">{homeTexts.invitation(slowdown)}</p>
+      </div>
+      <Cluster isIdle={props.isIdle} />
+      <div class="hero-starts">
+        <Search />
+        <p>
+          <QuickStart way="see">{homeTexts.see}</QuickStart>
+          <QuickStart way="break">{homeTexts.break}</QuickStart>
+        </p>
+      </div>
+    </div>
+  )
+}
