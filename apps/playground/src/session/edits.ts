@@ -1,11 +1,13 @@
 import { unreachable } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
 import {
+  type Adjusted,
+  changeSettings,
   isProfile,
   type Lab,
   type Scenario,
   ScenarioError,
-  withSettings,
+  withFailure,
   writeOut,
 } from '@lockstep/sim'
 import {
@@ -13,6 +15,7 @@ import {
   isSiteName,
   siteTarget,
   withFault,
+  withFittingFaults,
   withNames,
   withNewSite,
   withPlaced,
@@ -43,10 +46,19 @@ export function refuseEdit(error: unknown, isOfFault: boolean): never {
 }
 
 /** The scenario after an edit. The caller validates it. Throws a `Refusal` or a `ScenarioError`. */
-export function edited(lab: Lab, scenario: Scenario, edit: Edit): Scenario {
+export function edited(lab: Lab, scenario: Scenario, edit: Edit): Adjusted {
+  if (edit.do === 'set') return changeSettings(lab, scenario, edit.values)
+  const changed = withEdit(lab, scenario, edit)
+  const isOfFaults = edit.do === 'fault' || edit.do === 'failure'
+  return isOfFaults
+    ? { scenario: changed, adjustments: [] }
+    : withFittingFaults(lab, scenario, changed)
+}
+
+function withEdit(lab: Lab, scenario: Scenario, edit: Exclude<Edit, { do: 'set' }>): Scenario {
   switch (edit.do) {
-    case 'set':
-      return withSettings(lab, scenario, edit.values)
+    case 'failure':
+      return withFailure(lab, scenario, edit.name)
     case 'fault':
       if (edit.index !== undefined && edit.index >= writeOut(lab, scenario).faults.length)
         throw refusal('no-fault', 'The scenario has no fault {n}.', { n: edit.index + 1 })

@@ -5,9 +5,18 @@ import {
   type Run,
   type Scenario,
   settingsOf,
+  shortScenario,
   writeOut,
 } from '@lockstep/sim'
-import { faultReport, Sites } from '@lockstep/sim/internal'
+import {
+  comparedParts,
+  failureIn,
+  faultReport,
+  faultsOf,
+  partsOf,
+  Sites,
+} from '@lockstep/sim/internal'
+import type { DesignCard } from './design-protocol.ts'
 import type { FiguresCard, FormCard } from './experiment-protocol.ts'
 
 export function formCard(lab: Lab, scenario: Scenario): FormCard {
@@ -19,6 +28,7 @@ export function formCard(lab: Lab, scenario: Scenario): FormCard {
     ...planned.map(({ id, is }) => [id, is] as const),
     ...added.map((id) => [id, 'node'] as const),
   ])
+  const hasDesign = partsOf(lab).length > 0 || lab.form?.failures !== undefined
   return {
     settings: settingsOf(lab, scenario),
     faults: resolved.faults.map((fault) => ({ fault, fact: faultReport(fault) })),
@@ -28,6 +38,22 @@ export function formCard(lab: Lab, scenario: Scenario): FormCard {
     }),
     scripted: resolved.work.script.length,
     peers: lab.form?.peers ?? [],
+    ...(hasDesign && { design: designCard(lab, scenario) }),
+  }
+}
+
+function designCard(lab: Lab, scenario: Scenario): DesignCard {
+  const chosen = failureIn(lab, scenario)
+  return {
+    failures: (lab.form?.failures ?? []).map((failure) => ({
+      name: failure.name,
+      label: failure.label,
+      applies: faultsOf(lab, scenario, failure) !== undefined,
+      isChosen: failure === chosen,
+    })),
+    compared: comparedParts(lab),
+    short: shortScenario(lab, scenario),
+    code: lab.form?.code ?? [],
   }
 }
 

@@ -1,12 +1,15 @@
 /** The part of the session protocol that serves experiments of the user's own. */
 import type { Fact, Milliseconds, NodeId, TimedFault, Verdict } from '@lockstep/process'
-import type { Figures, Label, Scenario, Setting, SettingValue } from '@lockstep/sim'
+import type { Adjustment, Figures, Label, Scenario, Setting, SettingValue } from '@lockstep/sim'
+import type { DesignCard } from './design-protocol.ts'
 
 /** A change of the current scenario. Every one can be undone. */
 export type Edit =
   | { readonly do: 'set'; readonly values: Readonly<Record<string, SettingValue>> }
   /** The fault at `index` goes, and `fault` comes. So it adds, changes or removes one. */
   | { readonly do: 'fault'; readonly index?: number; readonly fault?: TimedFault }
+  /** One of the lab's named failures takes the place of all faults. */
+  | { readonly do: 'failure'; readonly name: string }
   /** Breaks a rule, or repairs it if it is broken. */
   | { readonly do: 'flaw'; readonly name: string }
   | { readonly do: 'load'; readonly loop: 'closed' | 'open' | 'none' }
@@ -16,7 +19,7 @@ export type Edit =
   | { readonly do: 'place'; readonly id: NodeId; readonly site: string }
 
 /** What a run beside the current one is for. A newer run for the same purpose ends it. */
-export type MeasureSlot = 'compare' | 'vary'
+export type MeasureSlot = 'compare' | 'vary' | 'designs'
 
 export type ExperimentRequest =
   /** Opens a lab's new experiment, or with `like` another lab's experiment in this one. */
@@ -51,6 +54,8 @@ export interface Editing {
   readonly form: FormCard
   readonly canUndo: boolean
   readonly canRedo: boolean
+  /** What had to change beside the edit. */
+  readonly adjustments: readonly Adjustment[]
 }
 
 /** All that the user can change in a scenario. */
@@ -68,6 +73,8 @@ export interface FormCard {
   readonly scripted: number
   /** The labs that can run the same experiment. */
   readonly peers: readonly string[]
+  /** Only a lab with parts or named failures has it. */
+  readonly design?: DesignCard
 }
 
 /** The figures of a run, and what became of its faults. */

@@ -25,6 +25,7 @@ import type {
   Summary,
 } from '@lockstep/sim'
 import type { Hit } from '../search/lesson-search.ts'
+import type { DesignRequest, DesignResponse } from './design-protocol.ts'
 import type { Editing, ExperimentRequest, ExperimentResponse } from './experiment-protocol.ts'
 
 /**
@@ -45,6 +46,7 @@ export type Language = 'en' | 'zh'
 
 export type ToSession =
   | ExperimentRequest
+  | DesignRequest
   /** Requests all lesson titles and one area's full text in a language. */
   | {
       readonly type: 'words'
@@ -105,6 +107,7 @@ export type ToSession =
 
 export type FromSession =
   | ExperimentResponse
+  | DesignResponse
   /** The first message on every connection. */
   | {
       readonly type: 'welcome'
@@ -236,7 +239,7 @@ export type FromSession =
       readonly runs: number
       readonly of: number
     }
-  /** A shrunk scenario that exposes the flaw, and the seed that found it. */
+  /** A shrunk scenario that exposes the flaw or breaks the design, and the seed that found it. */
   | {
       readonly type: 'found'
       readonly request: number

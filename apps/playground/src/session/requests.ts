@@ -60,7 +60,7 @@ const values = v.pipe(
   ),
   v.maxEntries(64),
 )
-const slot = v.picklist(['compare', 'vary'])
+const slot = v.picklist(['compare', 'vary', 'designs'])
 
 /** The session checks an edited scenario as a whole, and so the fields of its faults. */
 const edit = v.variant('do', [
@@ -70,7 +70,7 @@ const edit = v.variant('do', [
     index: v.exactOptional(index),
     fault: v.exactOptional(v.looseObject({ at: v.number(), for: v.exactOptional(v.number()) })),
   }),
-  v.strictObject({ do: v.literal('flaw'), name: id }),
+  v.strictObject({ do: v.picklist(['flaw', 'failure']), name: id }),
   v.strictObject({ do: v.literal('load'), loop: v.picklist(['closed', 'open', 'none']) }),
   v.strictObject({ do: v.literal('add-site') }),
   v.strictObject({ do: v.literal('remove-site'), site: name }),
@@ -109,6 +109,15 @@ const schema = v.variant('type', [
   }),
   v.strictObject({ type: v.literal('stop-measure'), request, slot }),
   v.strictObject({ type: v.literal('search'), request, lab: id, flaw: id }),
+  v.strictObject({ type: v.literal('break'), request, scenario: v.looseObject({}) }),
+  v.strictObject({
+    type: v.literal('plan'),
+    request,
+    scenario: v.looseObject({}),
+    parts: v.pipe(v.array(id), v.maxLength(64)),
+    seeds: index,
+  }),
+  v.strictObject({ type: v.literal('trial'), request, scenario: v.looseObject({}), failure: id }),
   v.strictObject({ type: v.literal('stop-search'), request }),
   v.strictObject({
     type: v.literal('sweep'),

@@ -1,6 +1,7 @@
 import { factOf, type NodeId, Refusal, withFact } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import type { Lab } from '@lockstep/sim'
+import type { DesignRequest } from './design-protocol.ts'
 import type { FromSession, ToSession } from './protocol.ts'
 
 /** A request that replaces the run of a session, or has nothing to do with one. */
@@ -11,7 +12,7 @@ type SessionRequest = Extract<
       | 'words'
       | 'find'
       | 'search'
-      | 'stop-search'
+      | 'stop-search' | DesignRequest['type']
       | 'sweep'
       | 'measure'
       | 'stop-measure'

@@ -5,17 +5,19 @@ import {
   blankScenario,
   type Lab,
   parseScenario,
+  planDesigns,
   platformTurn,
   type Scenario,
   type Turn,
   withSettings,
 } from '@lockstep/sim'
 import { inLab } from '@lockstep/sim/internal'
+import type { DesignRequest } from './design-protocol.ts'
 import type { MeasureSlot } from './experiment-protocol.ts'
-import { FlawSearch } from './flaw-search.ts'
 import { type Library, wordsOf } from './library.ts'
 import { protocolVersion, type ToSession } from './protocol.ts'
 import type { LiveStartOptions, Run, Send } from './run.ts'
+import { Search } from './search.ts'
 import { SimulatedRun } from './simulated-run.ts'
 import { Sweep } from './sweep.ts'
 import { TracedRun } from './traced-run.ts'
@@ -49,8 +51,8 @@ export class Session {
   #run: Run | undefined
   /** The lab of the latest run, whose words translate its errors. */
   #lab: Lab | undefined
-  #search: FlawSearch | undefined
-  /** The runs beside the current one: a knob's, the compared one, and those of a variation. */
+  #search: Search | undefined
+  /** The runs beside the current one: a knob's, the compared one, and those of a variation or a table. */
   readonly #sweeps = new Map<MeasureSlot | 'knob', Sweep>()
   /** Serializes requests, because starting or stopping a live run takes time. */
   readonly #requests = new CommandQueue()
@@ -76,19 +78,21 @@ export class Session {
     await this.#endRun()
   }
 
-  async #orRefuse({ request }: ToSession, handled: Promise<void>): Promise<void> {
+  async #orRefuse({ request }: ToSession, handled: Promise<void>, lab?: Lab): Promise<void> {
     try {
       await handled
     } catch (error) {
-      this.#options.send(errorResponse(error, request, this.#lab?.words.zh))
+      this.#options.send(errorResponse(error, request, (lab ?? this.#lab)?.words.zh))
     }
   }
 
   /** Resolves once the next request may start, possibly before this one's response is sent. */
   async #dispatch(request: ToSession): Promise<void> {
     switch (request.type) {
-      case 'open':
-        return this.#open(request, await this.#read(request.scenario))
+      case 'open': {
+        const read = await this.#read(request.scenario)
+        return this.#orRefuse(request, this.#open(request, read), read.lab)
+      }
       case 'new':
         return this.#open(request, await this.#blank(request))
       case 'trace':
@@ -100,9 +104,15 @@ export class Session {
       case 'find':
         void this.#orRefuse(request, this.#find(request))
         return
-      case 'search':
-        void this.#orRefuse(request, this.#searchFor(request, await this.#labNamed(request.lab)))
+      case 'search': {
+        const search = this.#beginSearch(request.request, await this.#labNamed(request.lab))
+        void this.#orRefuse(request, search.forFlaw(request.flaw))
         return
+      }
+      case 'break':
+      case 'plan':
+      case 'trial':
+        return this.#examine(request)
       case 'sweep':
         void this.#orRefuse(request, this.#sweepThrough(request))
         return
@@ -156,20 +166,25 @@ export class Session {
     send({ type: 'hits', request, hits: (await library.search()).find(query).slice(0, hitsMax) })
   }
 
-  async #searchFor(
-    { request, flaw }: ToSession & { readonly type: 'search' },
-    lab: Lab,
-  ): Promise<void> {
-    this.#search?.stop()
-    const { send } = this.#options
-    if (!lab.flaws.some(({ name }) => name === flaw)) {
-      throw refusal('unknown-flaw', 'The lab {lab} has no rule called {rule}.', {
-        lab: lab.name,
-        rule: flaw,
-      })
+  /** Starts a search or a run of a table. They go on beside later requests. */
+  async #examine(asked: DesignRequest): Promise<void> {
+    const { request } = asked
+    const { lab, scenario } = await this.#read(asked.scenario)
+    const respond = async (): Promise<void> => {
+      const { send } = this.#options
+      if (asked.type === 'break') return this.#beginSearch(request, lab).forDesign(scenario)
+      if (asked.type === 'plan')
+        return send({ type: 'planned', request, plan: planDesigns(lab, { ...asked, scenario }) })
+      const trial = await this.#beginSweep('designs').trial(lab, scenario, asked.failure)
+      send({ type: 'tried', request, ...(trial && { trial }) })
     }
-    this.#search = new FlawSearch({ lab, flaw, request, send, turn: this.#turn })
-    await this.#search.run()
+    void this.#orRefuse(asked, respond(), lab)
+  }
+
+  #beginSearch(request: number, lab: Lab): Search {
+    this.#search?.stop()
+    this.#search = new Search({ lab, request, send: this.#options.send, turn: this.#turn })
+    return this.#search
   }
 
   async #sweepThrough({

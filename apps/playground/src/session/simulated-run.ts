@@ -1,7 +1,15 @@
 import { CommandHistory, type CommandResult } from '@lockstep/patterns/behavioral/command'
 import { type Fault, type Milliseconds, unreachable } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
-import { type Lab, type Participant, type Scenario, type Turn, writeOut } from '@lockstep/sim'
+import {
+  type Adjusted,
+  type Adjustment,
+  type Lab,
+  type Participant,
+  type Scenario,
+  type Turn,
+  writeOut,
+} from '@lockstep/sim'
 import { checkEdit, namesIn, withOperation } from '@lockstep/sim/internal'
 import { edited, refuseEdit } from './edits.ts'
 import type { Edit, Editing } from './experiment-protocol.ts'
@@ -35,7 +43,7 @@ export class SimulatedRun implements Run {
     this.#lab = lab
     this.#send = send
     this.#turn = turn
-    const editing = isNew === true ? () => this.#editing(scenario) : undefined
+    const editing = isNew === true ? () => this.#editing(scenario, []) : undefined
     this.#simulation = new Simulation({
       lab,
       scenario,
@@ -75,7 +83,8 @@ export class SimulatedRun implements Run {
         const nodes = this.#participants.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
         const op = parseLine(this.#lab, request.line, nodes)
         const withOp = withOperation(this.#scenario, justAfter(request.at), op)
-        return this.#edit(request, checkEdit(this.#lab, this.#scenario, withOp))
+        const scenario = checkEdit(this.#lab, this.#scenario, withOp)
+        return this.#edit(request, { scenario, adjustments: [] })
       }
       case 'undo':
       case 'redo':
@@ -104,16 +113,17 @@ export class SimulatedRun implements Run {
     return this.#simulation.scenario
   }
 
-  #checked(edit: Edit): Scenario {
+  #checked(edit: Edit): Adjusted {
     try {
-      return checkEdit(this.#lab, this.#scenario, edited(this.#lab, this.#scenario, edit))
+      const { scenario, adjustments } = edited(this.#lab, this.#scenario, edit)
+      return { scenario: checkEdit(this.#lab, this.#scenario, scenario), adjustments }
     } catch (error) {
-      return refuseEdit(error, edit.do === 'fault')
+      return refuseEdit(error, edit.do === 'fault' || edit.do === 'failure')
     }
   }
 
-  #edit({ request }: RunRequest, scenario: Scenario): Promise<void> {
-    const next = this.#simulate(scenario, request)
+  #edit({ request }: RunRequest, { scenario, adjustments }: Adjusted): Promise<void> {
+    const next = this.#simulate(scenario, request, adjustments)
     this.#edits.execute(next.scenario)
     return this.#replaceBy(next)
   }
@@ -124,18 +134,18 @@ export class SimulatedRun implements Run {
     const isPossible = type === 'undo' ? edits.canUndo : edits.canRedo
     if (!isPossible) throw refusal(`nothing-to-${type}`, `There is nothing to ${type}.`)
     edits[type]()
-    return this.#replaceBy(this.#simulate(edits.state, request))
+    return this.#replaceBy(this.#simulate(edits.state, request, []))
   }
 
-  #simulate(scenario: Scenario, request: number): Simulation {
+  #simulate(scenario: Scenario, request: number, adjustments: readonly Adjustment[]): Simulation {
     const [lab, send, turn, before] = [this.#lab, this.#send, this.#turn, this.#simulation.sentRows]
-    const editing = (): Editing => this.#editing(scenario)
+    const editing = (): Editing => this.#editing(scenario, adjustments)
     return new Simulation({ lab, scenario, request, send, turn, before, editing })
   }
 
-  #editing(scenario: Scenario): Editing {
+  #editing(scenario: Scenario, adjustments: readonly Adjustment[]): Editing {
     const { canUndo, canRedo } = this.#edits
-    return { form: formCard(this.#lab, scenario), canUndo, canRedo }
+    return { form: formCard(this.#lab, scenario), canUndo, canRedo, adjustments }
   }
 
   #replaceBy(next: Simulation): Promise<void> {

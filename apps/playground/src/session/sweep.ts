@@ -9,8 +9,10 @@ import {
   type Run,
   type Scenario,
   settingsOf,
+  type Trial,
   type Turn,
 } from '@lockstep/sim'
+import { runTrial } from '@lockstep/sim/internal'
 import type { Measurement } from './experiment-protocol.ts'
 import { rowsMax, tooLong } from './simulation.ts'
 
@@ -18,7 +20,7 @@ const stepsPerTurn = 2_000
 /** Bounds each run of a knob, so that its strip cannot tie up the session. Longer runs count as unknown. */
 const stepsMax = 100_000
 
-/** Runs scenarios that the page does not show: the cells of a knob's strip, or the points of a variation. */
+/** Runs scenarios that the page does not show: the cells of a knob's strip or a table of designs, or the points of a variation. */
 export class Sweep {
   readonly #turn: Turn
   #isStopped = false
@@ -50,12 +52,21 @@ export class Sweep {
     }
   }
 
+  /** Rejects with a `Refusal` if it was stopped. A run that is too long for the page is undecided. */
+  async trial(lab: Lab, scenario: Scenario, failure: string): Promise<Trial | undefined> {
+    await this.#yield()
+    return runTrial(lab, scenario, failure, { rowsMax, turn: () => this.#yield() })
+  }
+
+  async #yield(): Promise<void> {
+    await this.#turn()
+    if (this.#isStopped) throw refusal('overtaken', 'A newer request replaced this one.')
+  }
+
   async #run(lab: Lab, scenario: Scenario, options: ExecutionOptions): Promise<Run> {
-    const turn = this.#turn
-    const execution = execute(lab, scenario, { ...options, turn })
+    const execution = execute(lab, scenario, { ...options, turn: this.#turn })
     for (let hasEnded = false; !hasEnded; ) {
-      await turn()
-      if (this.#isStopped) throw refusal('overtaken', 'A newer request replaced this one.')
+      await this.#yield()
       hasEnded = await execution.advance({ steps: execution.steps + stepsPerTurn })
     }
     return execution.finish()

@@ -111,7 +111,12 @@ export const experiment = {
     verdict: 'Verdict',
     why: 'Why?',
     save: 'Save as CSV',
-    tabs: { time: 'Over time', vary: 'Vary one setting', costs: 'Messages by type' },
+    tabs: {
+      time: 'Over time',
+      summary: 'Figures',
+      vary: 'Vary one setting',
+      costs: 'Messages by type',
+    },
     type: 'Message',
     sent: 'Sent',
     perAnswer: 'Per answer',

@@ -110,7 +110,7 @@ export const experiment: ExperimentTexts = {
     verdict: '结论',
     why: '为什么？',
     save: '保存为 CSV',
-    tabs: { time: '随时间变化', vary: '参数扫描', costs: '各类消息' },
+    tabs: { time: '随时间变化', summary: '指标', vary: '参数扫描', costs: '各类消息' },
     type: '消息',
     sent: '发送数',
     perAnswer: '每个响应',

@@ -32,13 +32,23 @@ export class DecidingCode {
   at(reference: string): SourceExcerpt {
     const [, path = '', name = ''] = /^([^#]+)#(.+)$/.exec(reference) ?? []
     if (path === '') throw new RangeError(`${reference} must have the form FILE#NAME`)
-    const module =
-      this.#modules.get(path) ?? new ModuleText(path, readFileSync(join(this.#root, path), 'utf8'))
-    this.#modules.set(path, module)
+    const module = this.#moduleAt(path)
     const [span, other] = module.declarationsOf(name)
     if (span === undefined) throw new RangeError(`${path} does not declare ${name}`)
     if (other !== undefined)
       throw new RangeError(`${path} declares ${name} twice; name its class, as in Class.${name}`)
     return { path, parts: [module.linesOf(span)] }
+  }
+
+  /** A whole file. */
+  whole(path: string): SourceExcerpt {
+    return { path, parts: [this.#moduleAt(path).allLines()] }
+  }
+
+  #moduleAt(path: string): ModuleText {
+    const module =
+      this.#modules.get(path) ?? new ModuleText(path, readFileSync(join(this.#root, path), 'utf8'))
+    this.#modules.set(path, module)
+    return module
   }
 }

@@ -1,4 +1,4 @@
-/** Writes the code that each simulated lesson names, one file for each lesson: `deciding-main.ts folder`. */
+/** Writes the code that each simulated lesson names, one file for each lesson, and the files that a lab names: `deciding-main.ts folder`. */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { labs } from '@lockstep/playground/areas'
@@ -12,4 +12,12 @@ mkdirSync(resolve(folder), { recursive: true })
 const experiments = labs.flatMap((lab) => lab.experiments)
 for (const experiment of experiments)
   writeFileSync(join(resolve(folder), `${experiment.id}.json`), JSON.stringify(code.of(experiment)))
+for (const { name, form } of labs) {
+  const files = form?.code?.map((path) => [path, code.whole(path)])
+  if (files === undefined) continue
+  writeFileSync(
+    join(resolve(folder), `lab.${name}.json`),
+    JSON.stringify(Object.fromEntries(files)),
+  )
+}
 console.log(`${experiments.length} experiments in ${resolve(folder)}`)

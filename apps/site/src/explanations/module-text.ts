@@ -38,6 +38,11 @@ export class ModuleText {
     }))
   }
 
+  /** All lines of the module. */
+  allLines(): readonly CodeLine[] {
+    return this.linesOf({ start: 0, end: this.#source.trimEnd().length })
+  }
+
   /** The lines of a span without its common indentation, examples and notes to the linter. */
   linesOf({ start, end }: Span): readonly CodeLine[] {
     let at = this.#source.lastIndexOf('\n', start) + 1

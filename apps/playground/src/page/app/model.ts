@@ -252,15 +252,17 @@ export class Model {
     }
   }
 
-  /** Searches for a small run that exposes a flaw, and opens it. */
-  async search(lab: string, flaw: string): Promise<void> {
+  /** Searches for a small run that exposes a flaw or breaks a design, and opens it. Resolves with the response, if any. */
+  async search(request: Request & { type: 'search' | 'break' }): Promise<FromSession | undefined> {
     this.#setSearching({ type: 'searching', phase: 'search', runs: 0, of: 1 })
     try {
-      const response = await this.request({ type: 'search', lab, flaw })
+      const response = await this.request(request)
       if (response.type === 'found') await this.open(response.scenario, undefined)
+      return response
     } catch (error) {
       if (!(error instanceof RefusedError && error.code === 'stopped'))
         this.notices.show(localizedError(error), 'error')
+      return undefined
     } finally {
       this.#setSearching(undefined)
     }

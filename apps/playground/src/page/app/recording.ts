@@ -132,6 +132,9 @@ export class Recording {
       case 'form':
       case 'figures':
       case 'measured':
+      case 'unbroken':
+      case 'planned':
+      case 'tried':
       case 'hits':
       case 'told':
       case 'message':

@@ -4,7 +4,10 @@ import { texts } from '../texts.ts'
 import { CodeLines } from './code-lines.tsx'
 import { loadBuilt } from './load-built.ts'
 
-/** The source declaration behind the lesson's current step. It loads when the tab opens. */
+/**
+ * The source declaration behind a lesson's current step, or a file of a lab. It loads when the tab opens.
+ * `experiment` is the lesson's id, or `lab.NAME`.
+ */
 export function DecidingCode(props: { experiment: string; reference: string }): JSX.Element {
   const [excerpts, { refetch }] = createResource(
     () => `code/${props.experiment}.json`,

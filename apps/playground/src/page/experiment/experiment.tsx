@@ -2,10 +2,13 @@ import '../styles/experiment.css'
 import Dices from 'lucide-solid/icons/dices'
 import Redo2 from 'lucide-solid/icons/redo-2'
 import Undo2 from 'lucide-solid/icons/undo-2'
-import { createSignal, For, type JSX, Show } from 'solid-js'
+import { createMemo, createSignal, For, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { labOf } from '../app/lab.ts'
 import { runTitle } from '../app/scenarios.ts'
+import { BreakIt } from '../design/break-it.tsx'
+import { DesignHead, Stories } from '../design/introduction.tsx'
+import { VerdictLine } from '../design/verdict-line.tsx'
 import { PlayerBar } from '../lesson/player-bar.tsx'
 import { BarActions } from '../panels/bar-actions.tsx'
 import { Notices } from '../panels/notices.tsx'
@@ -27,9 +30,13 @@ export function Experiment(): JSX.Element {
   const { model } = useApp()
   const editor = createEditor(model)
   const [half, setHalf] = createSignal<(typeof halves)[number]>('setup')
+  const hasDesign = createMemo(() => editor.form()?.design !== undefined)
   return (
-    <div class="experiment" data-half={half()}>
+    <div class="experiment" classList={{ 'has-design': hasDesign() }} data-half={half()}>
       <Bar />
+      <Show when={hasDesign()}>
+        <VerdictLine editor={editor} />
+      </Show>
       <div class="halves tabs" role="group" aria-label={words.title}>
         <For each={halves}>
           {(own) => (
@@ -40,8 +47,16 @@ export function Experiment(): JSX.Element {
         </For>
       </div>
       <section class="setup" aria-label={words.setup}>
-        <Systems editor={editor} />
-        <Form editor={editor} />
+        <Show when={hasDesign()} fallback={<Systems editor={editor} />}>
+          <DesignHead />
+        </Show>
+        <Form editor={editor}>
+          <BreakIt editor={editor} />
+          <Stories />
+        </Form>
+        <Show when={hasDesign()}>
+          <Systems editor={editor} />
+        </Show>
       </section>
       <main>
         <Show when={editor.scenario()?.lab}>
@@ -115,7 +130,7 @@ function Systems(props: { editor: Editor }): JSX.Element {
         </IconButton>
       </div>
       <p class="meta">
-        {words.noCpu} {note()}
+        {words.noCpu} {props.editor.form()?.design === undefined && note()}
       </p>
     </div>
   )

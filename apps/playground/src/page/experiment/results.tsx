@@ -2,6 +2,7 @@ import { type Cell, csvOf, metricsOf, variantRow } from '@lockstep/sim/internal'
 import { createMemo, createSignal, For, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { saveFile } from '../app/save-file.ts'
+import { DesignViews } from '../design/views.tsx'
 import { CentreState } from '../panels/centre-state.tsx'
 import { Pictures } from '../pictures/pictures.tsx'
 import { type Comparison, createComparison } from './comparison.ts'
@@ -16,7 +17,7 @@ import { words } from '../form/words.ts'
 /** A usual run is over before this many steps, and a bar would only flicker. */
 const longRunSteps = 25_000
 
-const tabs = ['time', 'vary', 'costs'] as const
+const tabs = ['time', 'summary', 'vary', 'costs'] as const
 type Tab = (typeof tabs)[number]
 
 /** The picture of the run and its figures, alone or beside those of another run. */
@@ -26,7 +27,12 @@ export function Results(props: { editor: Editor }): JSX.Element {
   const { editor } = props
   const comparison = createComparison(app, editor)
   const variation = createVariation(model)
-  const [tab, setTab] = createSignal<Tab>(view.study().vary === undefined ? 'time' : 'vary')
+  const [wanted, setTab] = createSignal<Tab>(view.study().vary === undefined ? 'time' : 'vary')
+  const designLab = createMemo(() => editor.form()?.design?.short.lab)
+  // The picture of a design needs the whole width, so its summary is a tab.
+  const offered = (): readonly Tab[] =>
+    tabs.filter((own) => own !== 'summary' || designLab() !== undefined)
+  const tab = (): Tab => (offered().includes(wanted()) ? wanted() : 'time')
   const sides = createMemo(() => sidesOf(model, editor, comparison))
   const columns = createMemo((): readonly Column[] => {
     const [kept, figures] = [comparison.measured(), editor.figures()?.figures]
@@ -38,32 +44,25 @@ export function Results(props: { editor: Editor }): JSX.Element {
   const swap = async (): Promise<void> => {
     if (await comparison.swap()) variation.swap()
   }
-  const save = (): void => {
-    const csv = csvOf(recordsOf(tab(), columns(), variation.study()))
-    // Without a byte order mark, Excel reads Chinese text in the machine's own encoding.
-    saveFile(`${editor.scenario()?.lab}-${tab()}.csv`, `\ufeff${csv}`, 'text/csv')
-  }
+  const save = (): void =>
+    saveCsv(`${editor.scenario()?.lab}-${tab()}`, recordsOf(tab(), columns(), variation.study()))
   return (
     <div class="results">
-      <div class="results-top">
-        <div class="lesson-stage">
-          <Show when={model.run()}>{(run) => <Pictures run={run()} />}</Show>
-          <CentreState />
+      <Show when={designLab()} keyed>
+        {(_lab) => <DesignViews editor={editor} />}
+      </Show>
+      <Show when={designLab() === undefined}>
+        <div class="results-top">
+          <div class="lesson-stage">
+            <Show when={model.run()}>{(run) => <Pictures run={run()} />}</Show>
+            <CentreState />
+          </div>
+          <SummaryOrState editor={editor} columns={columns()} />
         </div>
-        <Show
-          when={columns().length > 0}
-          fallback={
-            <p class="summary empty">
-              {words.figures[model.recording.isAbandoned() ? 'stopped' : 'running']}
-            </p>
-          }
-        >
-          <Summary editor={editor} columns={columns()} />
-        </Show>
-      </div>
+      </Show>
       <div class="results-bar">
         <div class="tabs" role="group" aria-label={words.results}>
-          <For each={tabs}>
+          <For each={offered()}>
             {(own) => (
               <button type="button" aria-pressed={tab() === own} onClick={() => setTab(own)}>
                 {words.figures.tabs[own]}
@@ -80,12 +79,27 @@ export function Results(props: { editor: Editor }): JSX.Element {
       <Differences sides={sides()} />
       <div class="results-body" aria-busy={tab() !== 'vary' && !editor.isCurrent()}>
         <Show when={tab() === 'time'} children={<OverTime columns={columns()} />} />
+        <Show when={tab() === 'summary'}>
+          <SummaryOrState editor={editor} columns={columns()} />
+        </Show>
         <Show when={tab() === 'costs'} children={<Costs columns={columns()} />} />
         <div hidden={tab() !== 'vary'}>
           <Vary editor={editor} variation={variation} sides={sides()} />
         </div>
       </div>
     </div>
+  )
+}
+
+function SummaryOrState(props: { editor: Editor; columns: readonly Column[] }): JSX.Element {
+  const { isAbandoned } = useApp().model.recording
+  return (
+    <Show
+      when={props.columns.length > 0}
+      fallback={<p class="summary empty">{words.figures[isAbandoned() ? 'stopped' : 'running']}</p>}
+    >
+      <Summary editor={props.editor} columns={props.columns} />
+    </Show>
   )
 }
 
@@ -155,6 +169,11 @@ function CompareButtons(props: {
       </button>
     </Show>
   )
+}
+
+function saveCsv(name: string, records: readonly Readonly<Record<string, Cell>>[]): void {
+  // Without a byte order mark, Excel reads Chinese text in the machine's own encoding.
+  saveFile(`${name}.csv`, `\ufeff${csvOf(records)}`, 'text/csv')
 }
 
 /** What the open tab shows: the runs of the variation, or each run's figures followed by its intervals. */

@@ -163,7 +163,9 @@ function TypedField(props: { editor: Editor; setting: Setting }): JSX.Element {
   /** An optional setting that was given can be taken back, or it would stay for ever. */
   const choices = (): (readonly [string, string])[] => [
     ...(props.setting.isOptional === true ? [['', words.unset] as const] : []),
-    ...(props.setting.choices ?? []).map((one) => [String(one), choiceText(one)] as const),
+    ...(props.setting.choices ?? []).map(
+      (one) => [String(one), choiceText(props.setting, one)] as const,
+    ),
   ]
   return (
     <Switch>

@@ -3,6 +3,7 @@ import type { Section } from '@lockstep/sim'
 import X from 'lucide-solid/icons/x'
 import { createMemo, For, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
+import { Choices } from '../design/choices.tsx'
 import { Collapsible } from '../parts/collapsible.tsx'
 import { IconButton } from '../parts/icon-button.tsx'
 import { texts, translateMessage } from '../texts.ts'
@@ -12,10 +13,22 @@ import { ChoiceField, SettingField } from '../form/fields.tsx'
 import { SiteFields } from './sites.tsx'
 import { words } from './words.ts'
 
-/** Everything that the user can change in a simulation. `isFolded` leaves only servers and faults open at first. */
-export function Form(props: { editor: Editor; isFolded?: boolean }): JSX.Element {
+/**
+ * Everything that the user can change in a simulation. `isFolded` leaves only servers and faults open at first.
+ * A design comes before all else, followed by `children`, and the rest is then folded.
+ */
+export function Form(props: {
+  editor: Editor
+  isFolded?: boolean
+  children?: JSX.Element
+}): JSX.Element {
   const { view } = useApp()
   const { editor } = props
+  const layout = createMemo(() => {
+    if (editor.form()?.design !== undefined) return 'design'
+    return props.isFolded === true ? 'rail' : 'form'
+  })
+  const has = (wanted: Section): boolean => namesIn(editor, wanted).length > 0
   const Part = (part: {
     section: keyof typeof words.sections
     children?: JSX.Element
@@ -25,9 +38,9 @@ export function Form(props: { editor: Editor; isFolded?: boolean }): JSX.Element
     const isMain = section === 'servers' || section === 'faults'
     return (
       <Collapsible
-        name={`${props.isFolded === true ? 'rail' : 'form'}.${section}`}
+        name={`${layout()}.${section}`}
         title={words.sections[section]}
-        closed={section === 'more' || (props.isFolded === true && !isMain)}
+        closed={section === 'more' || layout() === 'design' || (layout() === 'rail' && !isMain)}
       >
         {part.before}
         {part.children ?? <Fields editor={editor} section={section} />}
@@ -35,15 +48,21 @@ export function Form(props: { editor: Editor; isFolded?: boolean }): JSX.Element
     )
   }
   return (
-    <Show when={editor.form()}>
+    <Show when={editor.form() && layout()} keyed>
       <div class="form" data-testid="form">
         <Problem editor={editor} />
-        <Part section="servers" />
+        <Show when={layout() === 'design'}>
+          <Choices editor={editor} />
+          {props.children}
+        </Show>
+        <Show when={has('servers')}>
+          <Part section="servers" />
+        </Show>
         <Part section="sites" children={<SiteFields editor={editor} />} />
         <Part section="faults" children={<FaultList editor={editor} />} />
         <Part section="load" before={<LoadKind editor={editor} />} />
         <Part section="network" />
-        <Show when={editor.form()?.settings.some(({ section }) => section === 'settings')}>
+        <Show when={has('settings')}>
           <Part section="settings" />
         </Show>
         <Part section="more" />
@@ -64,12 +83,14 @@ export function Form(props: { editor: Editor; isFolded?: boolean }): JSX.Element
   )
 }
 
-function Fields(props: { editor: Editor; section: Section }): JSX.Element {
-  const names = createMemo(() =>
-    (props.editor.form()?.settings ?? []).flatMap(({ name, section }) =>
-      section === props.section ? [name] : [],
-    ),
+function namesIn(editor: Editor, wanted: Section): readonly string[] {
+  return (editor.form()?.settings ?? []).flatMap(({ name, section, isPart }) =>
+    section === wanted && isPart !== true ? [name] : [],
   )
+}
+
+function Fields(props: { editor: Editor; section: Section }): JSX.Element {
+  const names = createMemo(() => namesIn(props.editor, props.section))
   return <For each={names()}>{(name) => <SettingField editor={props.editor} name={name} />}</For>
 }
 

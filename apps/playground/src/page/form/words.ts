@@ -3,7 +3,7 @@ import type { Scenario, Setting, SettingValue } from '@lockstep/sim'
 import type { LabCard } from '../../session/protocol.ts'
 import { experiment as en, type ExperimentTexts } from '../../texts/experiment.ts'
 import { experiment as zh } from '../../texts/zh-experiment.ts'
-import { texts, textsOf, translate } from '../texts.ts'
+import { language, texts, textsOf, translate, translations } from '../texts.ts'
 
 export const words: ExperimentTexts = textsOf(en, zh)
 
@@ -31,10 +31,18 @@ export function noteOf({ name, note = '' }: LabCard): string {
   return translate(note, `note.${name}`)
 }
 
-/** A choice keeps the word by which `--set` and a variation name it. */
-export function choiceText(value: string | number): string {
-  const translated = translate(String(value), `choice.${value}`)
-  return translated === String(value) ? translated : `${translated}（${value}）`
+/** The label of one value of a setting. */
+export function optionLabel({ name, options }: Setting, value: SettingValue): string {
+  const label = options?.find((one) => one.value === value)?.label ?? String(value)
+  const own = `choice.${name}.${value}`
+  return translate(label, own in translations() ? own : `choice.${value}`)
+}
+
+/** A choice in a list keeps the word by which `--set` and a variation name it. */
+export function choiceText(setting: Setting, value: string | number): string {
+  const label = optionLabel(setting, value)
+  if (label === String(value)) return label
+  return language() === 'zh' ? `${label}（${value}）` : `${label} (${value})`
 }
 
 /** How the form shows a number: times in milliseconds, and shares in percent. */
@@ -53,6 +61,7 @@ export function scaled(value: number, factor: number): number {
 }
 
 export function valueText(setting: Setting, value: SettingValue): string {
+  if (setting.isPart === true) return optionLabel(setting, value)
   if (typeof value !== 'number') return value === null ? words.unset : String(value)
   const { symbol, factor } = unitOf(setting)
   return `${scaled(value, factor)} ${symbol}`.trim()

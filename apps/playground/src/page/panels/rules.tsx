@@ -7,6 +7,7 @@ import { flawsOf, labOf } from '../app/lab.ts'
 import { openExperiment, toggleFlaw } from '../app/scenarios.ts'
 import { Collapsible } from '../parts/collapsible.tsx'
 import { translate, texts } from '../texts.ts'
+import { SearchProgress } from './search-progress.tsx'
 
 /** The safety rules that the user can break. */
 export function Rules(): JSX.Element {
@@ -136,37 +137,16 @@ function Harmless(props: { flaw: string }): JSX.Element {
     const lab = model.run()?.header.scenario.lab
     const card = known()
     if (card !== undefined) void openExperiment(model, card)
-    else if (lab !== undefined) void model.search(lab, props.flaw)
+    else if (lab !== undefined) void model.search({ type: 'search', lab, flaw: props.flaw })
   }
   return (
     <div class="harmless" role="status">
       <p>{texts.rail.harmless}</p>
-      <Show
-        when={model.searching()}
-        fallback={
-          <button type="button" class="button" data-testid="show-harm" onClick={show}>
-            {texts.rail.showHarm}
-          </button>
-        }
-      >
-        {(now) => (
-          <div class="row">
-            <progress max={now().of} value={now().runs} />
-            <button
-              type="button"
-              class="button"
-              onClick={() => void model.request({ type: 'stop-search' })}
-            >
-              {texts.rail.stopSearch}
-            </button>
-            <span class="meta">
-              {now().phase === 'search'
-                ? texts.rail.searching(now().runs)
-                : texts.rail.shrinking(now().runs)}
-            </span>
-          </div>
-        )}
-      </Show>
+      <SearchProgress>
+        <button type="button" class="button" data-testid="show-harm" onClick={show}>
+          {texts.rail.showHarm}
+        </button>
+      </SearchProgress>
     </div>
   )
 }

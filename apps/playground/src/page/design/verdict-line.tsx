@@ -1,0 +1,36 @@
+import { type JSX, Show } from 'solid-js'
+import { useApp } from '../app/context.ts'
+import { openInspector } from '../app/focus.ts'
+import type { Editor } from '../form/editor.ts'
+import { EndFaults } from '../form/fault-list.tsx'
+import { words } from '../form/words.ts'
+import { texts } from '../texts.ts'
+import { translateFact } from '../translate-run.ts'
+
+/** The verdict of the run with its sentence. It stays in view while the form and the results scroll. */
+export function VerdictLine(props: { editor: Editor }): JSX.Element {
+  const { model, view } = useApp()
+  const { judged, isAbandoned } = model.recording
+  const verdict = () => judged()?.verdict
+  const sentence = (): string => {
+    const current = verdict()
+    if (current !== undefined) return translateFact(model.run(), current)
+    return isAbandoned() ? words.figures.stopped : ''
+  }
+  return (
+    <div class="verdict-line" data-testid="verdict-line" data-verdict={verdict()?.is ?? 'none'}>
+      <p role="status">
+        <strong>{texts.verdict[verdict()?.is ?? (isAbandoned() ? 'none' : 'running')]}</strong>{' '}
+        {sentence()}
+      </p>
+      <Show when={verdict()?.is === 'violated'}>
+        <button type="button" class="button" onClick={() => openInspector(view)}>
+          {words.figures.why}
+        </button>
+      </Show>
+      <Show when={verdict()?.is === 'unknown'}>
+        <EndFaults editor={props.editor} />
+      </Show>
+    </div>
+  )
+}

@@ -1,0 +1,50 @@
+/** The part of the session protocol that serves a lab with parts. */
+import type { DesignPlan, Scenario, Trial } from '@lockstep/sim'
+
+export type DesignRequest =
+  /** Like `search`, for faults that break the design of a scenario. The response is `found` or `unbroken`. */
+  | { readonly type: 'break'; readonly request: number; readonly scenario: Scenario }
+  /** Requests the rows and columns of a table of designs. */
+  | {
+      readonly type: 'plan'
+      readonly request: number
+      readonly scenario: Scenario
+      readonly parts: readonly string[]
+      readonly seeds: number
+    }
+  /** Runs a scenario under a named failure, in the slot `designs`. The current run stays. */
+  | {
+      readonly type: 'trial'
+      readonly request: number
+      readonly scenario: Scenario
+      readonly failure: string
+    }
+
+export type DesignResponse =
+  | {
+      readonly type: 'unbroken'
+      readonly request: number
+      readonly held: number
+      readonly undecided: number
+    }
+  | { readonly type: 'planned'; readonly request: number; readonly plan: DesignPlan }
+  /** It has no trial if the failure has nothing to hit. */
+  | { readonly type: 'tried'; readonly request: number; readonly trial?: Trial }
+
+/** What the form of a lab with parts has beside its settings. */
+export interface DesignCard {
+  readonly failures: readonly {
+    readonly name: string
+    readonly label: string
+    /** Whether it has something to hit in this design. */
+    readonly applies: boolean
+    /** Whether the scenario has exactly its faults. */
+    readonly isChosen: boolean
+  }[]
+  /** The parts that the table of designs combines at first. */
+  readonly compared: readonly string[]
+  /** What the runs of the table start from. */
+  readonly short: Scenario
+  /** The source files to show. */
+  readonly code: readonly string[]
+}

@@ -1,0 +1,145 @@
+import { refusal } from '@lockstep/process/internal'
+import {
+  type ExecutionOptions,
+  isProfile,
+  type Lab,
+  type ResolvedScenario,
+  type Scenario,
+  shortScenario,
+  shrink,
+  type ShrinkOptions,
+  swarm,
+  swarmScenario,
+  type Turn,
+  writeOut,
+} from '@lockstep/sim'
+import { designLimits, faultsOf } from '@lockstep/sim/internal'
+import type { Send } from './run.ts'
+import { rowsMax } from './simulation.ts'
+
+/** How many seeds are tried. Every flaw of our labs shows within 300. */
+const flawRuns = 600
+/** The runs of a design under the swarm's faults, after those under its named failures. */
+const randomRuns = 100
+/** The shrinking budgets, kept low because the user waits. A design's runs have a load, and take longer. */
+const shrinkRuns = { flaw: 120, design: 40 }
+/** Progress is reported about this many times in each phase. */
+const reportsMax = 60
+
+export interface SearchOptions {
+  readonly lab: Lab
+  readonly request: number
+  readonly send: Send
+  readonly turn: Turn
+}
+
+/** Searches for a run that breaks a rule, and shrinks it. Its methods reject with a `Refusal` if it was stopped. */
+export class Search {
+  readonly #options: SearchOptions
+  readonly #execution: ExecutionOptions = { turn: () => this.#turn(), rowsMax }
+  #isStopped = false
+
+  constructor(options: SearchOptions) {
+    this.#options = options
+  }
+
+  /** Cancels the search at its next yield, which refuses its request. */
+  stop(): void {
+    this.#isStopped = true
+  }
+
+  /** Responds with a scenario that exposes a flaw. Rejects with a `Refusal` if there is none. */
+  async forFlaw(flaw: string): Promise<void> {
+    const { lab } = this.#options
+    if (!lab.flaws.some(({ name }) => name === flaw)) {
+      throw refusal('unknown-flaw', 'The lab {lab} has no rule called {rule}.', {
+        lab: lab.name,
+        rule: flaw,
+      })
+    }
+    const scenario = swarmScenario(lab, [flaw])
+    const { violation } = await swarm(lab, scenario, {
+      ...this.#execution,
+      firstSeed: 0,
+      runs: flawRuns,
+      onRun: ({ runs }) => this.#reportProgress('search', runs, flawRuns),
+    })
+    if (violation === undefined) {
+      throw refusal('not-found.harm', "{n} runs held, although '{rule}' is broken.", {
+        n: flawRuns,
+        rule: flaw,
+      })
+    }
+    await this.#sendShrunk({ ...scenario, seed: violation.seed }, { runsMax: shrinkRuns.flaw })
+  }
+
+  /** Responds with a short run that breaks the design of `like`, or with how many runs held. */
+  async forDesign(like: Scenario): Promise<void> {
+    const { lab, request, send } = this.#options
+    const candidates = candidatesFor(lab, shortScenario(lab, like))
+    let undecided = 0
+    for (const [index, scenario] of candidates.entries()) {
+      await this.#turn()
+      const once = { ...this.#execution, firstSeed: scenario.seed, runs: 1 }
+      const { violation, unknown } = await swarm(lab, scenario, once)
+      if (violation !== undefined) {
+        const setup = setupOf(writeOut(lab, scenario))
+        const isAllowed = (smaller: ResolvedScenario<unknown>): boolean =>
+          setupOf(smaller) === setup
+        return this.#sendShrunk(scenario, { runsMax: shrinkRuns.design, isAllowed })
+      }
+      if (unknown !== undefined) undecided++
+      this.#reportProgress('search', index + 1, candidates.length)
+    }
+    send({ type: 'unbroken', request, held: candidates.length - undecided, undecided })
+  }
+
+  async #sendShrunk(
+    scenario: Scenario,
+    options: ShrinkOptions & { readonly runsMax: number },
+  ): Promise<void> {
+    const { lab, request, send } = this.#options
+    const shrunk = await shrink(lab, scenario, {
+      ...this.#execution,
+      ...options,
+      onRun: (runs) => this.#reportProgress('shrink', runs, options.runsMax),
+    })
+    send({ type: 'found', request, scenario: shrunk?.scenario ?? scenario, seed: scenario.seed })
+  }
+
+  #reportProgress(phase: 'search' | 'shrink', runs: number, of: number): undefined {
+    if (runs % Math.ceil(of / reportsMax) === 0)
+      this.#options.send({ type: 'searching', phase, runs, of })
+  }
+
+  async #turn(): Promise<void> {
+    if (this.#isStopped) throw refusal('stopped.search', 'The search was stopped.')
+    await this.#options.turn()
+  }
+}
+
+/** Each named failure under the seeds of the table of designs, and then the swarm's faults without its settings. */
+function candidatesFor(lab: Lab, short: Scenario): readonly Scenario[] {
+  const seeded = (length: number): Scenario[] =>
+    Array.from({ length }, (_, offset) => ({ ...short, seed: (short.seed + offset) >>> 0 }))
+  const named = seeded(designLimits.usualSeeds).flatMap((scenario) =>
+    (lab.form?.failures ?? []).flatMap((failure) => {
+      const faults = faultsOf(lab, scenario, failure)
+      return faults === undefined ? [] : [{ ...scenario, faults }]
+    }),
+  )
+  const { faults } = lab.scenario
+  if (!isProfile(faults)) return named
+  const profile = { ...faults, settings: false }
+  // A named failure may be the same profile, so these runs take further seeds.
+  const further = seeded(designLimits.usualSeeds + randomRuns).slice(designLimits.usualSeeds)
+  return [...named, ...further.map((scenario) => ({ ...scenario, faults: profile }))]
+}
+
+/**
+ * What shrinking may not change, because the user goes on with the run. A shorter quiet period, for one, would leave
+ * a repaired design no time to recover.
+ */
+function setupOf({ nodes, config, net, disk, clocks, quietMs }: ResolvedScenario<unknown>): string {
+  return JSON.stringify([nodes, config, net, disk, clocks, quietMs])
+}

@@ -1,0 +1,59 @@
+const count = new Intl.NumberFormat('en')
+const runs = (n: number): string => `${count.format(n)} ${n === 1 ? 'run' : 'runs'}`
+
+/** The UI strings of a lab with parts. They are downloaded with the form. */
+export const design = {
+  failures: 'What goes wrong',
+  ownFaults: 'This run has faults of its own. They are listed under Faults.',
+  nothingToHit: (failures: readonly string[]) =>
+    `Nothing to hit in this design: ${failures.join(', ')}.`,
+  whyNot: (choices: readonly string[], why: string) => `${choices.join(', ')}: ${why}.`,
+  stories: 'Start from a story',
+
+  adjusted: {
+    fallback: (part: string, choice: string, why: string) =>
+      `“${part}” is now “${choice}”: ${why}.`,
+    failure: (failure: string) =>
+      `“${failure}” has nothing to hit in this design, so the run has no fault now.`,
+    absent: (names: readonly string[]) =>
+      `This design has no ${names.join(', ')}, so the faults leave them out.`,
+    dropped: (faults: readonly string[]) => `Dropped: ${faults.join('; ')}.`,
+  },
+
+  search: {
+    start: 'Try to break it',
+    found: 'This short run breaks the design. Change a part to see whether that repairs it.',
+    held: (n: number) => `The design held in all ${runs(n)}. That is evidence, and no proof.`,
+    undecided: (held: number, undecided: number) =>
+      `No rule broke: ${runs(held)} held, and ${count.format(undecided)} stayed undecided.`,
+    stopped: 'The search ended without a result.',
+  },
+
+  table: {
+    title: 'All designs',
+    parts: 'Combine',
+    seeds: 'Seeds',
+    again: 'Run again',
+    fixed: (choices: readonly string[]) => `In every row: ${choices.join('; ')}.`,
+    choice: (part: string, choice: string) => `${part}: ${choice}`,
+    outdated: 'These runs are of the settings before your last change.',
+    tooMany: (n: number, most: number) =>
+      `These parts make ${count.format(n)} designs, and the page compares ${most} at most. Combine fewer parts, or use “lockstep designs”.`,
+    caption:
+      'A cell stands for short runs with your settings, and opens the one that decides it. Runs that hold are evidence, and no proof. Latency is without a fault. Availability is the share of requests that were answered and not rejected, under the worst failure.',
+    rows: { safe: 'Safe', unsafe: 'Unsafe', undecided: 'Undecided', waiting: 'Running…' },
+    incomplete: 'Incomplete',
+    holds: (n: number) => `holds in ${runs(n)}`,
+    undecided: 'undecided',
+    inapplicable: 'does not apply',
+    latency: 'p50 · p99, ms',
+    availability: 'Availability',
+    adopt: 'Use',
+    adoptDesign: (choices: string) => `Use this design: ${choices}`,
+    adopted: 'In use',
+  },
+
+  files: 'Source files',
+}
+
+export type DesignTexts = typeof design
