@@ -9,7 +9,7 @@ export function designLines({ scenario, rows, failures, seeds }: DesignTable): r
   const valueIn = ({ design }: DesignRow, name: string): string => String(design[name] ?? '-')
   const valuesOf = (name: string): string[] => [...new Set(rows.map((row) => valueIn(row, name)))]
   const varying = names.filter((name) => valuesOf(name).length > 1)
-  const fixed = names.flatMap((name) => (varying.includes(name) ? [] : `${name}=${valuesOf(name)}`))
+  const fixed = names.flatMap((name) => (varying.includes(name) ? [] : `${name}=${valuesOf(name).join()}`))
   const body = rows.map((row) => [
     ...varying.map((name) => valueIn(row, name)),
     row.is,

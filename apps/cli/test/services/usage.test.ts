@@ -102,6 +102,7 @@ describe('help', () => {
     'list',
     'run',
     'vary',
+    'designs',
     'swarm',
     'cluster',
     'node',
