@@ -16,6 +16,7 @@ import { Clients, type LoadRecord } from './clients.ts'
 import { Faults } from './faults/faults.ts'
 import type { InjectedFault } from './faults/log.ts'
 import { HistoryLog } from './history.ts'
+import { labFor } from './lab/lab-for.ts'
 import type { Invariants, Lab } from './lab/lab.ts'
 import { noInvariants } from './lab/no-invariants.ts'
 import type { Server } from './lab/participant.ts'
@@ -332,11 +333,16 @@ export class Execution<Config, Op, Value> {
   #createFaults(sites: Sites | undefined): Faults {
     const world = this.#world
     const { scenario } = this
-    const lab = this.#lab
+    const lab = labFor(this.#lab, scenario)
     return new Faults(world, {
       ...(sites && { sites }),
       changeMembers: (change, id) => this.#members()?.change(change, id),
-      roleOf: (role) => lab.role(role, viewsOf(world)),
+      briefRoles: lab.briefRoles,
+      roleOf: (role) =>
+        lab.role(
+          role,
+          viewsOf(world, lab.briefRoles?.includes(role) ? this.#clients.nodes : undefined),
+        ),
       forged: (name, from, to) =>
         lab.strangers?.find((one) => one.name === name)?.message(from, to),
       foreign: this.#foreignDisks,
@@ -490,6 +496,7 @@ function isForeignDisk(fault: TimedFault): boolean {
   return fault.do === 'swap-disk' && fault.from === undefined
 }
 
-function viewsOf({ processes }: SimWorld): ReadonlyMap<NodeId, unknown> {
-  return new Map(Array.from(processes, ([id, process]) => [id, process.view()]))
+function viewsOf({ processes }: SimWorld, only?: readonly NodeId[]): ReadonlyMap<NodeId, unknown> {
+  const asked = [...processes].filter(([id]) => only?.includes(id) ?? true)
+  return new Map(asked.map(([id, process]) => [id, process.view()]))
 }

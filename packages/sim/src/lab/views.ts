@@ -133,7 +133,8 @@ export interface ConsoleViews<Op> {
 /** How a lab's participants, messages and operations are displayed. */
 export interface Views<Op, Value> {
   readonly legend: Legend
-  glyph(message: Message): Glyph
+  /** `event` sends or delivers the message, so it names both ends. */
+  glyph(message: Message, event?: TraceEvent): Glyph
   /** Reads what `process.view()` returned. */
   summary(view: unknown): Summary
   /** The rows of the log. Those before `fromIndex` may be left out, because the caller has them. */
@@ -166,6 +167,8 @@ export interface Views<Op, Value> {
   operation(op: Op, value?: Value): string
   /** The same for any language. A string, such as a command, is shown as it is. */
   reportOperation?(op: Op, value?: Value): Label
+  /** What the architecture of a composed lab calls its clients: 'Buyers'. */
+  readonly clientsTitle?: Label
   /** The name under which an operation's spans are reported. */
   requestOf?(op: Op): string | undefined
   /** The part of a request that ends with this event. */
