@@ -20,7 +20,7 @@ import { rowsMax } from './simulation.ts'
 /** How many seeds are tried. Every flaw of our labs shows within 300. */
 const flawRuns = 600
 /** The runs of a design under the swarm's faults, after those under its named failures. */
-const randomRuns = 100
+const randomRuns = 50
 /** The shrinking budgets, kept low because the user waits. A design's runs have a load, and take longer. */
 const shrinkRuns = { flaw: 120, design: 40 }
 /** Progress is reported about this many times in each phase. */

@@ -5,7 +5,7 @@ import { useApp } from '../app/context.ts'
 import { DecidingCode } from '../code/deciding-code.tsx'
 import type { Editor } from '../form/editor.ts'
 import { CentreState } from '../panels/centre-state.tsx'
-import { kindsOf } from '../pictures/picture-input.ts'
+import { defaultPictures, kindsOf } from '../pictures/picture-input.ts'
 import { Pictures } from '../pictures/pictures.tsx'
 import { texts } from '../texts.ts'
 import { createSurvey } from './survey.ts'
@@ -15,9 +15,6 @@ import { designWords } from './words.ts'
 
 type Tab = PictureKind | 'code' | 'designs'
 
-/** The pictures that lead the tabs, if the run has them. */
-const leading: readonly string[] = ['system', 'ring']
-
 /** The pictures of a design, its code, and the table of all designs, under one row of tabs. */
 export function DesignViews(props: { editor: Editor }): JSX.Element {
   const { model, view } = useApp()
@@ -26,10 +23,10 @@ export function DesignViews(props: { editor: Editor }): JSX.Element {
   const showViolation = createViolationCursor(model)
   const tabs = createMemo((): readonly Tab[] => {
     const [run, design] = [model.run(), editor.form()?.design]
-    const kinds = pictureKinds.filter((kind) => run !== undefined && kindsOf(run).has(kind))
-    const first = leading.flatMap((name) => kinds.filter((kind) => kind === name)).slice(0, 1)
+    const kinds = run === undefined ? new Set<PictureKind>() : kindsOf(run)
+    const main = defaultPictures(kinds).slice(0, 1)
     return [
-      ...new Set([...first, ...kinds]),
+      ...new Set([...main, ...pictureKinds.filter((kind) => kinds.has(kind))]),
       ...(design?.code.length ? (['code'] as const) : []),
       ...(design?.compared.length && design.failures.length ? (['designs'] as const) : []),
     ]
@@ -66,7 +63,8 @@ export function DesignViews(props: { editor: Editor }): JSX.Element {
       <Show when={tab() === 'designs'}>
         <DesignsTab editor={editor} survey={survey} open={(trial) => void open(trial)} />
       </Show>
-      <Show when={picture()}>
+      {/* Another tab closes a group that is open. */}
+      <Show when={picture()} keyed>
         <div class="lesson-stage">
           <Show when={model.run()}>{(run) => <Pictures run={run()} />}</Show>
           <CentreState />
