@@ -26,6 +26,7 @@ import type {
   Summary,
 } from '@lockstep/sim'
 import type { Hit } from '../search/lesson-search.ts'
+import type { DesignRequest, DesignResponse } from './design-protocol.ts'
 import type { Editing, ExperimentRequest, ExperimentResponse } from './experiment-protocol.ts'
 import type { RuleVerdict, SystemOutline } from './system.ts'
 
@@ -47,6 +48,7 @@ export type Language = 'en' | 'zh'
 
 export type ToSession =
   | ExperimentRequest
+  | DesignRequest
   /** Requests all lesson titles and one area's full text in a language. */
   | {
       readonly type: 'words'
@@ -107,6 +109,7 @@ export type ToSession =
 
 export type FromSession =
   | ExperimentResponse
+  | DesignResponse
   /** The first message on every connection. */
   | {
       readonly type: 'welcome'
@@ -239,7 +242,7 @@ export type FromSession =
       readonly runs: number
       readonly of: number
     }
-  /** A shrunk scenario that exposes the flaw, and the seed that found it. */
+  /** A shrunk scenario that exposes the flaw or breaks the design, and the seed that found it. */
   | {
       readonly type: 'found'
       readonly request: number
