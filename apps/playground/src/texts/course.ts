@@ -14,6 +14,7 @@ export const course = {
     zab: 'ZooKeeper and ZAB',
     raft: 'etcd and Raft',
     locks: 'Distributed locks',
+    shop: 'All together: a flash sale',
   },
   begin: 'Start the course',
   resume: (lesson: string) => `Continue: ${lesson}`,

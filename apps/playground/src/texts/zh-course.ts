@@ -16,6 +16,7 @@ export const courseZh: typeof course = {
     zab: 'ZooKeeper 与 ZAB',
     raft: 'etcd 与 Raft',
     locks: '分布式锁',
+    shop: '综合实战：秒杀',
   },
   begin: '开始学习',
   resume: (lesson) => `继续：${lesson}`,

@@ -15,6 +15,7 @@ import {
 } from './buyers.ts'
 import { configSchema, type ShopConfig, shopConfig } from './design.ts'
 import { english } from './english.ts'
+import { experiments } from './experiments.ts'
 import { randomFaults } from './failures.ts'
 import { flaws } from './flaws.ts'
 import { form } from './form.ts'
@@ -64,6 +65,7 @@ export const shopLab: Lab<ShopConfig, ShopOp, ShopValue> = composeLab({
   judges,
   demands: [somebodyServed],
   form,
+  experiments,
   words,
   operation: (op, value) => english.say(reportOperation(op, value)),
   console: { examples: consoleExamples, parse: parseOperation },

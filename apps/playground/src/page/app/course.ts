@@ -20,6 +20,7 @@ export type ChapterId =
   | 'zab'
   | 'raft'
   | 'locks'
+  | 'shop'
 
 export const chapters: readonly Chapter[] = [
   {
@@ -171,6 +172,18 @@ export const chapters: readonly Chapter[] = [
       'lock-redlock',
       'lock-redlock-clock',
       'lock-zookeeper',
+    ],
+  },
+  {
+    id: 'shop',
+    groups: ['shop'],
+    lessons: [
+      'shop-oversold',
+      'shop-lock',
+      'shop-lock-lost',
+      'shop-fence',
+      'shop-transaction',
+      'shop-replicated-log',
     ],
   },
 ]

@@ -7,6 +7,7 @@ import { locks } from './questions/locks.ts'
 import { mybatis } from './questions/mybatis.ts'
 import { principles } from './questions/principles.ts'
 import { raft } from './questions/raft.ts'
+import { shop } from './questions/shop.ts'
 import { spring } from './questions/spring.ts'
 import { structural } from './questions/structural.ts'
 import { transactions } from './questions/transactions.ts'
@@ -25,6 +26,7 @@ export const questions: Readonly<Record<ChapterId, readonly ReviewQuestion[]>> =
   zab,
   raft,
   locks,
+  shop,
 }
 
 /** The questions with some ids. Progress from another release may have ids that this one does not know. */

@@ -24,4 +24,5 @@ export const illustrated: Readonly<Record<string, Exceptions>> = {
   idgen: {},
   lock: {},
   tx: {},
+  shop: {},
 }

@@ -1,0 +1,138 @@
+import type { ReviewQuestion } from '../question.ts'
+
+export const shop: readonly ReviewQuestion[] = [
+  {
+    id: 'oversell-cause',
+    lesson: 'shop-oversold',
+    step: 'again',
+    en: {
+      ask: 'Why does a service that reads the stock and then writes it oversell?',
+      choices: [
+        'Two orders can read the same count before either writes',
+        'The database applies two writes of one row at the same time',
+        'A crash between the read and the write repeats the order',
+      ],
+      why: 'It is a lost update, and needs no fault.',
+    },
+    zh: {
+      ask: '先读库存再写回，为什么会超卖？',
+      choices: [
+        '两个订单可能在任何一方写入前读到同一个值',
+        '数据库会同时执行对同一行的两次写入',
+        '在读和写之间崩溃，会使订单重复执行一次',
+      ],
+      why: '这是丢失更新，不需要任何故障就会发生。',
+    },
+  },
+  {
+    id: 'lock-scope',
+    lesson: 'shop-lock',
+    step: 'write',
+    en: {
+      ask: 'When may an order release its lock on the item?',
+      choices: [
+        'Once its write of the stock has committed',
+        'Once it has read that an item is still left',
+        'Once it has sent its write to the database',
+      ],
+      why: 'Otherwise the next holder can still read the old count.',
+    },
+    zh: {
+      ask: '订单什么时候才可以释放商品锁？',
+      choices: ['库存的写入已经提交之后', '读到库存还有剩余之后', '把写入请求发给数据库之后'],
+      why: '否则下一个持有者仍可能读到旧的库存。',
+    },
+  },
+  {
+    id: 'oversell-with-lock',
+    lesson: 'shop-lock-lost',
+    step: 'verdict',
+    en: {
+      ask: 'Does a lock in ZooKeeper rule out overselling?',
+      choices: [
+        'No: a paused holder’s session expires, and it writes late',
+        'Yes: a majority of its servers knows who holds the lock',
+        'No: an election deletes the ephemeral znodes of all holders',
+      ],
+      why: 'Consensus protects the lock from a failover, but not the stock from a late write.',
+    },
+    zh: {
+      ask: '改用 ZooKeeper 锁，就一定不会超卖吗？',
+      choices: [
+        '不一定：持有者停顿时会话过期，之后仍会写入',
+        '一定：过半的服务器都知道当前谁持有锁',
+        '不一定：重新选举会删除所有持有者的临时节点',
+      ],
+      why: '共识能保证主节点切换时不丢锁，却挡不住迟到的写入。',
+    },
+  },
+  {
+    id: 'conditional-update',
+    lesson: 'shop-fence',
+    step: 'verdict',
+    en: {
+      ask: 'Which distributed lock does `UPDATE stock SET count = count - 1 WHERE count > 0` need?',
+      choices: [
+        'None: the row’s lock makes the check and the write atomic',
+        'Any lock whose fencing token the statement also checks',
+        'A lock in ZooKeeper or etcd, which survives a failover',
+      ],
+      why: 'The number of changed rows says whether the buyer got an item.',
+    },
+    zh: {
+      ask: '`UPDATE stock SET count = count - 1 WHERE count > 0` 需要哪种分布式锁？',
+      choices: [
+        '不需要：行锁保证了检查和写入的原子性',
+        '任何一种，但语句必须校验 fencing token',
+        'ZooKeeper 或 etcd 锁，它们不怕主从切换',
+      ],
+      why: '根据受影响的行数，就知道买家是否抢到了商品。',
+    },
+  },
+  {
+    id: 'paid-no-order',
+    lesson: 'shop-transaction',
+    step: 'verdict',
+    en: {
+      ask: 'The account and the order are in two databases. What keeps a crash from leaving a payment without an order?',
+      choices: [
+        'A distributed transaction, such as TCC or a saga',
+        'A distributed lock that covers both statements',
+        'A `catch` block that refunds the buyer’s payment',
+      ],
+      why: 'A crashed process runs no `catch` block, and a lock undoes nothing.',
+    },
+    zh: {
+      ask: '账户和订单分属两个数据库。怎样避免崩溃后扣了款却没有订单？',
+      choices: [
+        '使用 TCC、Saga 等分布式事务',
+        '用一把分布式锁包住两条语句',
+        '在 `catch` 块中给买家退款',
+      ],
+      why: '崩溃的进程不会执行 `catch`，锁也不会撤销任何修改。',
+    },
+  },
+  {
+    id: 'coordinator-disk',
+    lesson: 'shop-replicated-log',
+    step: 'replaced',
+    en: {
+      ask: 'An XA coordinator loses its disk after PREPARE. What happens to the prepared rows?',
+      choices: [
+        'They stay locked, since nobody knows the decision',
+        'Each database rolls them back after its own timeout',
+        'The replacement commits them, since all have voted yes',
+      ],
+      why: 'So the decision log needs replicas, for example in Raft.',
+    },
+    zh: {
+      ask: 'XA 协调者发出 PREPARE 后磁盘损毁，已准备的行会怎样？',
+      choices: [
+        '一直被锁着，因为没有人知道决议',
+        '各数据库在各自超时之后自行回滚',
+        '接替者会提交，因为大家都投了赞成票',
+      ],
+      why: '所以决议日志需要副本，例如放在 Raft 中。',
+    },
+  },
+]

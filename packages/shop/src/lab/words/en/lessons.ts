@@ -1,0 +1,272 @@
+import type { AreaWords } from '@lockstep/sim'
+
+export const chapters: NonNullable<AreaWords['chapters']> = {
+  sale: 'A flash sale, repaired step by step',
+}
+
+export const glossary: NonNullable<AreaWords['glossary']> = {
+  'lost update': {
+    word: 'lost update',
+    text: 'Two writers read the same value, and the second write erases the effect of the first.',
+  },
+  'conditional update': {
+    word: 'conditional update',
+    text: 'One statement that checks a row and changes it, under the row’s lock in the database.',
+  },
+  'distributed transaction': {
+    word: 'distributed transaction',
+    text: 'Changes in several databases that all take effect, or are all undone.',
+  },
+  'decision log': {
+    word: 'decision log',
+    text: 'The coordinator’s durable record of which transactions commit.',
+  },
+}
+
+export const lessons: AreaWords['experiments'] = {
+  'shop-oversold': {
+    title: 'Overselling: two orders read the same stock',
+    summary: 'The last item is sold twice, without any fault.',
+    steps: {
+      start: {
+        text: 'The shop has 1 item left, and two order services. An order reads the stock, checks the buyer, and writes the stock back.',
+      },
+      first: { text: '{o1} reads 1 for buyer 1, and begins its risk check.' },
+      second: {
+        text: 'Meanwhile {o2} reads the stock for buyer 2. Nothing is written yet, so it reads 1 too.',
+        ask: 'How many orders will be placed?',
+        choices: { one: 'One', two: 'Two' },
+        answer: 'Each service has seen an item, and neither looks again.',
+      },
+      write: { text: '{o1} writes 0.' },
+      again: {
+        text: '{o2} writes 0 too. That is a [lost update]: the stock has counted only one of two sales.',
+      },
+      verdict: {
+        text: 'There are 2 orders for 1 item, and the stock is not even negative. `synchronized` would not help, because the services are separate processes.',
+      },
+    },
+    knobs: { arrival: { label: 'Buyer 2 arrives at', unit: 'ms' } },
+    outcomes: {
+      late: 'Buyer 2 comes after the write, and is told that the item is sold out. A test with one buyer at a time never finds this bug.',
+    },
+    remember: [
+      'A read and a later write are not one atomic step.',
+      'A lost update needs no fault, only two buyers at once.',
+      'A lock inside one process does not reach the other replicas.',
+    ],
+    elsewhere: ['MySQL: a plain `SELECT` takes no lock, also under `REPEATABLE READ`'],
+    topics: [
+      {
+        name: 'Flash sale',
+        also: ['seckill', 'overselling', 'lost update', 'shop'],
+        isOnMap: true,
+      },
+    ],
+  },
+  'shop-lock': {
+    title: 'Distributed lock: orders take turns',
+    summary: 'The same two buyers, with a lock in Redis.',
+    steps: {
+      lock: { text: 'Now an order takes a [lock] on the item before it reads. {o1} gets it.' },
+      waits: {
+        text: '{o2} asks Redis too, and has to wait.',
+        ask: 'What will it read when its turn comes?',
+        answer: 'It reads only after the first order has written.',
+      },
+      write: {
+        text: '{o1} writes 0, charges the buyer and inserts the order. Only then does it release the lock.',
+      },
+      turn: { text: '{o2} gets the lock, and will read 0.' },
+      verdict: {
+        text: 'Buyer 2 is told that the item is sold out. The price of the lock is that all orders for one item now run one after another.',
+      },
+    },
+    knobs: { lock: { label: 'Lock on the item', choices: ['None', 'Redis'] } },
+    outcomes: {
+      unlocked: 'Without the lock both services read 1, and there are 2 orders for 1 item.',
+    },
+    remember: [
+      'The lock must cover both the read and the write.',
+      'With a transaction, release the lock after the commit.',
+      'The time under the lock limits the orders per second.',
+    ],
+    elsewhere: ['Redisson: `RLock` around the service method, outside `@Transactional`'],
+    topics: [{ name: 'Lock on the stock', also: ['flash sale with a lock'], isOnMap: true }],
+  },
+  'shop-lock-lost': {
+    title: 'Lost lock: a pause or a failover oversells again',
+    summary: 'The holder loses its lock between its read and its write.',
+    steps: {
+      read: { text: '{o1} holds the [lock], and has read 1. Its risk check takes a while.' },
+      pause: {
+        text: 'A stop-the-world GC pauses {o1}, and with it the renewal of its lock.',
+        ask: 'Buyer 2 arrives at {o2}. What will happen?',
+        choices: { waits: 'It waits for {o1}', gets: 'It gets the lock' },
+        answer: 'The lock’s TTL runs out.',
+      },
+      second: { text: 'The lock has expired, and {o2} has it. It reads 1 too.' },
+      sold: { text: '{o2} sells the item.' },
+      late: {
+        text: '{o1} resumes, and writes the 0 that it computed before the pause. The stock accepts it.',
+      },
+      verdict: {
+        text: 'There are 2 orders for 1 item again. ZooKeeper and etcd survive a failover, but their sessions expire in a pause just the same.',
+      },
+    },
+    knobs: {
+      fault: { label: 'What goes wrong', choices: ['Nothing', 'GC pause', 'Redis fails over'] },
+    },
+    outcomes: {
+      calm: 'Without a fault, {o1} renews its lock until it is done. Buyer 2 is told that the item is sold out.',
+      failover:
+        'The master died before its [replica] had the lock. [Sentinel] promoted the replica, which gave the lock to {o2}. Both services have read 1, and both will sell.',
+    },
+    remember: [
+      'A holder can lose its lock without knowing it.',
+      'Redis replicates asynchronously, so a failover can lose a lock.',
+      'No choice of lock server prevents a late write.',
+    ],
+    elsewhere: ['Redisson: the watchdog is paused together with the holder'],
+    topics: [
+      {
+        name: 'Overselling despite a lock',
+        also: ['lock lost in a flash sale'],
+        step: 'late',
+        isOnMap: true,
+      },
+    ],
+  },
+  'shop-fence': {
+    title: 'Fencing token or conditional update: the database decides',
+    summary: 'Two repairs for the same pause. One of them needs no lock.',
+    steps: {
+      token: {
+        text: 'Now each read shows the stock the lock’s [fencing token], and the stock remembers the highest.',
+      },
+      higher: {
+        text: '{o1} is paused, and its lock has expired. {o2} reads with a higher token.',
+        ask: 'What does the stock do when {o1} resumes and writes?',
+        choices: { accepts: 'It accepts the write', refuses: 'It refuses the write' },
+        answer: 'Its token is no longer the highest.',
+      },
+      refused: {
+        text: '{o1} resumes and writes. The stock refuses its token, and buyer 1 is told that the order failed.',
+      },
+      verdict: {
+        text: 'It was the database that kept the rule. Then it could do so without any lock: try the [conditional update].',
+      },
+    },
+    knobs: {
+      repair: { label: 'Repair', choices: ['None', 'Fencing token', 'Conditional update'] },
+    },
+    outcomes: {
+      unchecked: 'The stock accepts the late write, and there are 2 orders for 1 item.',
+      conditional:
+        'There is no Redis any more. After its pause {o1} runs `UPDATE stock SET count = count - 1 WHERE count > 0`, which changes no row, so buyer 1 is told that the item is sold out.',
+    },
+    remember: [
+      'Only the database can stop a late write.',
+      'If one statement can check and write, it needs no distributed lock.',
+      'A lock with a fence is for work that does not fit into one statement.',
+    ],
+    elsewhere: [
+      'MyBatis: `update` returns the number of changed rows',
+      'JPA: `@Version` is a conditional update',
+    ],
+    topics: [
+      {
+        name: 'Conditional update',
+        also: ['optimistic lock', 'compare and set', 'fenced stock'],
+        step: 'verdict',
+        isOnMap: true,
+      },
+    ],
+  },
+  'shop-transaction': {
+    title: 'Distributed transaction: paid, but no order',
+    summary: 'A crash between two databases keeps a buyer’s money.',
+    steps: {
+      stock: {
+        text: 'The [conditional update] takes the item. The payment and the order are in two other databases, and each statement commits by itself.',
+      },
+      crash: {
+        text: '{o1} sends the payment, and crashes.',
+        ask: 'What becomes of the payment?',
+        choices: { undone: 'The database undoes it', stays: 'It stays' },
+        answer: 'For that database it is a complete transaction.',
+      },
+      paid: { text: 'The balance of buyer 1 falls from 100 to 70.' },
+      restart: { text: '{o1} restarts, and knows nothing of this order. Nobody will insert it.' },
+      verdict: {
+        text: 'Buyer 1 has paid 30 for nothing, and the item is gone. The three changes need a [distributed transaction]: try each kind.',
+      },
+    },
+    knobs: { tx: { label: 'Transaction', choices: ['None', 'XA', 'AT', 'TCC', 'Saga'] } },
+    outcomes: {
+      xa: 'No branch was prepared, so each database rolled its own back after a timeout. Until then the stock’s row was locked.',
+      at: 'No branch had committed locally yet, so each database rolled its own back. After a local commit, the undo log would have restored the rows.',
+      tcc: 'The item and the money were only reserved. After the restart the coordinator found no decision, and cancelled both.',
+      saga: 'The saga’s log survived the crash. {o1} repeats the payment under the same key, which charges nothing more, and inserts the order.',
+    },
+    remember: [
+      'A local transaction ends at its own database.',
+      'XA, AT and TCC roll back what has no decision. A saga goes on from its log.',
+      'A buyer who gets no response must not be told that the order failed.',
+    ],
+    elsewhere: ['Seata: `@GlobalTransactional` over the order, storage and account services'],
+    topics: [
+      {
+        name: 'Paid without an order',
+        also: ['order, stock and account'],
+        step: 'verdict',
+        isOnMap: true,
+      },
+    ],
+  },
+  'shop-replicated-log': {
+    title: 'Coordinator failure: the decision log needs replicas',
+    summary: 'The coordinator’s machine dies, and the item stays locked.',
+    steps: {
+      dies: {
+        text: 'Now the order is an XA transaction, and {o1} is its coordinator. It sends PREPARE, and then its machine dies, disk and all.',
+      },
+      prepared: {
+        text: 'The databases prepare, and keep their rows locked.',
+        ask: 'What may they do if no decision comes?',
+        choices: { timeout: 'Roll back after a timeout', waits: 'Only wait' },
+        answer: 'For all they know, another database has been told to commit.',
+      },
+      blocked: {
+        text: 'Buyer 2 has waited for the stock’s row, and gets nothing. One dead machine has stopped the whole sale.',
+      },
+      replaced: {
+        text: 'A new machine replaces {o1}. Its [decision log] is empty, so it cannot know what was decided.',
+      },
+      verdict: {
+        text: 'The rows stay locked until an operator ends the transaction by hand. Put the log into Raft.',
+      },
+    },
+    knobs: { log: { label: 'Decision log', choices: ['One disk', 'Raft'] } },
+    outcomes: {
+      raft: 'When the lease of {o1} expired, {o2} opened its log in Raft. It found no decision, and rolled the branches back. Buyer 2 gets the item.',
+    },
+    remember: [
+      'A prepared branch can only wait for the decision.',
+      'A transaction is only as durable as its coordinator’s log.',
+      'With the log in Raft, any other service can finish the work.',
+    ],
+    elsewhere: [
+      'Seata: the TC’s store modes `db` and `raft`, in place of `file`',
+      'Spanner: the coordinator is a Paxos group',
+    ],
+    topics: [
+      {
+        name: 'Coordinator failure',
+        also: ['single point of failure'],
+        step: 'prepared',
+        isOnMap: true,
+      },
+    ],
+  },
+}

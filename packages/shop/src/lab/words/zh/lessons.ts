@@ -1,0 +1,221 @@
+import type { AreaWords } from '@lockstep/sim'
+
+export const chapters: NonNullable<AreaWords['chapters']> = { sale: '一步步修好一个秒杀系统' }
+
+export const glossary: NonNullable<AreaWords['glossary']> = {
+  'lost update': {
+    word: '丢失更新',
+    text: 'lost update：两个写入者读到同一个值，后写的覆盖了先写的结果。',
+  },
+  'conditional update': {
+    word: '条件更新',
+    text: '在数据库的行锁保护下，用一条语句完成检查和修改。',
+  },
+  'distributed transaction': {
+    word: '分布式事务',
+    text: '多个数据库中的修改要么全部生效，要么全部撤销。',
+  },
+  'decision log': { word: '决议日志', text: '协调者持久保存的记录，写明哪些事务已决定提交。' },
+}
+
+export const lessons: AreaWords['experiments'] = {
+  'shop-oversold': {
+    title: '超卖：两个订单读到同一个库存',
+    summary: '没有任何故障，最后一件商品却卖了两次。',
+    steps: {
+      start: {
+        text: '商店只剩 1 件商品，订单服务有两个实例。每个订单先读库存，再做风控，最后把库存写回去。',
+      },
+      first: { text: '{o1} 为买家 1 读到库存为 1，开始做风控。' },
+      second: {
+        text: '与此同时，{o2} 为买家 2 读库存。此时还没有人写入，所以它读到的也是 1。',
+        ask: '最后会生成几个订单？',
+        choices: { one: '一个', two: '两个' },
+        answer: '两个实例都看到有货，而且都不会再看第二眼。',
+      },
+      write: { text: '{o1} 写回 0。' },
+      again: { text: '{o2} 也写回 0。这就是[丢失更新|lost update]：卖了两次，库存只扣了一次。' },
+      verdict: {
+        text: '1 件商品生成了 2 个订单，库存甚至没有变成负数。`synchronized` 解决不了，因为两个实例是不同的进程。',
+      },
+    },
+    knobs: { arrival: { label: '买家 2 到达的时刻', unit: '毫秒' } },
+    outcomes: {
+      late: '买家 2 在写入之后才到，得知商品已售罄。一次只来一个买家的测试永远发现不了这个 bug。',
+    },
+    remember: [
+      '先读后写不是一个原子操作。',
+      '丢失更新不需要故障，只需要并发。',
+      '进程内的锁管不到其他实例。',
+    ],
+    elsewhere: ['MySQL：普通的 `SELECT` 不加锁，在 `REPEATABLE READ` 下也一样'],
+    topics: [{ name: '秒杀', also: ['超卖', '丢失更新', '商店', '抢购'], isOnMap: true }],
+  },
+  'shop-lock': {
+    title: '分布式锁：订单排队执行',
+    summary: '还是这两位买家，这次加上 Redis 锁。',
+    steps: {
+      lock: { text: '现在订单在读库存之前，先要获得商品的[锁|lock]。{o1} 拿到了锁。' },
+      waits: {
+        text: '{o2} 也向 Redis 申请锁，只能等待。',
+        ask: '轮到它时，它会读到多少？',
+        answer: '第一个订单写完之后，它才会去读。',
+      },
+      write: { text: '{o1} 写回 0，接着扣款、写订单，全部完成后才释放锁。' },
+      turn: { text: '{o2} 获得锁，它将读到 0。' },
+      verdict: { text: '买家 2 得知商品已售罄。加锁的代价是：同一商品的订单只能串行执行。' },
+    },
+    knobs: { lock: { label: '商品锁', choices: ['不加锁', 'Redis'] } },
+    outcomes: { unlocked: '不加锁，两个实例都读到 1，于是 1 件商品生成了 2 个订单。' },
+    remember: [
+      '锁必须同时覆盖读和写。',
+      '有事务时，要在提交之后再释放锁。',
+      '持锁时间决定了每秒最多能下多少单。',
+    ],
+    elsewhere: ['Redisson：用 `RLock` 包住业务方法，并且放在 `@Transactional` 之外'],
+    topics: [{ name: '给库存加锁', also: ['秒杀加锁'], isOnMap: true }],
+  },
+  'shop-lock-lost': {
+    title: '锁失效：停顿或主从切换再次导致超卖',
+    summary: '持有者在读和写之间丢了锁。',
+    steps: {
+      read: { text: '{o1} 持有[锁|lock]，读到库存为 1。风控还需要一段时间。' },
+      pause: {
+        text: '一次 Full GC 让 {o1} 停顿，锁的续期也随之停止。',
+        ask: '买家 2 来到 {o2}，会发生什么？',
+        choices: { waits: '它一直等 {o1}', gets: '它获得锁' },
+        answer: '锁到期了。',
+      },
+      second: { text: '锁已过期，{o2} 获得了锁。它读到的也是 1。' },
+      sold: { text: '{o2} 卖出了这件商品。' },
+      late: { text: '{o1} 恢复运行，把停顿前算好的 0 写了回去。库存库照单全收。' },
+      verdict: {
+        text: '又是 1 件商品、2 个订单。ZooKeeper 和 etcd 不怕主节点切换，但遇到停顿，会话照样过期。',
+      },
+    },
+    knobs: { fault: { label: '故障', choices: ['无故障', 'GC 停顿', 'Redis 主从切换'] } },
+    outcomes: {
+      calm: '没有故障时，{o1} 不断续期，直到订单完成。买家 2 得知商品已售罄。',
+      failover:
+        '锁还没复制到[从节点|replica]，主节点就宕机了。[哨兵|Sentinel]提升了从节点，它又把锁给了 {o2}。两个实例都读到 1，都会卖出这件商品。',
+    },
+    remember: [
+      '持有者可能丢了锁而不自知。',
+      'Redis 的复制是异步的，主从切换可能丢锁。',
+      '换哪种锁服务都挡不住迟到的写入。',
+    ],
+    elsewhere: ['Redisson：看门狗会和持有者一起停顿'],
+    topics: [{ name: '加了锁仍然超卖', also: ['秒杀丢锁'], step: 'late', isOnMap: true }],
+  },
+  'shop-fence': {
+    title: 'Fencing token 或条件更新：由数据库把关',
+    summary: '同一次停顿的两种修法，其中一种不需要锁。',
+    steps: {
+      token: {
+        text: '现在每次读库存都带上锁的 [fencing token]（防护令牌），库存库记住见过的最大值。',
+      },
+      higher: {
+        text: '{o1} 停顿，锁已过期。{o2} 带着更大的令牌来读。',
+        ask: '{o1} 恢复后再来写，库存库会怎么做？',
+        choices: { accepts: '接受写入', refuses: '拒绝写入' },
+        answer: '它的令牌已经不是最大的了。',
+      },
+      refused: { text: '{o1} 恢复运行并写入。库存库拒绝了它的令牌，买家 1 得知下单失败。' },
+      verdict: {
+        text: '真正守住规则的是数据库。既然如此，不加锁也能做到：试试[条件更新|conditional update]。',
+      },
+    },
+    knobs: { repair: { label: '修法', choices: ['不修', 'Fencing token', '条件更新'] } },
+    outcomes: {
+      unchecked: '库存库接受了迟到的写入，1 件商品生成了 2 个订单。',
+      conditional:
+        '这次连 Redis 都不需要了。{o1} 停顿结束后执行 `UPDATE stock SET count = count - 1 WHERE count > 0`，没有修改任何行，于是买家 1 得知商品已售罄。',
+    },
+    remember: [
+      '只有数据库能挡住迟到的写入。',
+      '一条语句就能完成检查和写入时，不需要分布式锁。',
+      '一条语句做不完的事，才用锁加 fencing token。',
+    ],
+    elsewhere: ['MyBatis：`update` 返回受影响的行数', 'JPA：`@Version` 就是条件更新'],
+    topics: [
+      { name: '条件更新', also: ['乐观锁', '原子扣减', '防超卖'], step: 'verdict', isOnMap: true },
+    ],
+  },
+  'shop-transaction': {
+    title: '分布式事务：扣了款，却没有订单',
+    summary: '在两个数据库之间崩溃，买家的钱就回不来了。',
+    steps: {
+      stock: {
+        text: '[条件更新|conditional update]扣掉了库存。扣款和订单在另外两个数据库中，每条语句各自提交。',
+      },
+      crash: {
+        text: '{o1} 刚发出扣款请求就崩溃了。',
+        ask: '这笔扣款会怎样？',
+        choices: { undone: '数据库会撤销它', stays: '照常生效' },
+        answer: '对账户库来说，这就是一个完整的事务。',
+      },
+      paid: { text: '买家 1 的余额从 100 变为 70。' },
+      restart: { text: '{o1} 重启后对这个订单一无所知，再也没有人会写入它。' },
+      verdict: {
+        text: '买家 1 白白付了 30，库存也少了。这三处修改需要一个[分布式事务|distributed transaction]：每种都试一试。',
+      },
+    },
+    knobs: { tx: { label: '分布式事务', choices: ['不用', 'XA', 'AT', 'TCC', 'Saga'] } },
+    outcomes: {
+      xa: '还没有分支进入准备状态，所以各数据库超时后自行回滚。在此之前，库存行一直被锁着。',
+      at: '还没有分支完成本地提交，所以各数据库自行回滚。如果已经本地提交，则会按回滚日志还原。',
+      tcc: '库存和余额只是被冻结。协调者重启后没有找到决议，于是对两者执行 Cancel。',
+      saga: 'Saga 日志在崩溃后仍然存在。{o1} 用同一个幂等键重试扣款，不会重复扣钱，然后写入订单。',
+    },
+    remember: [
+      '本地事务只管得了自己的数据库。',
+      '没有决议的事务，XA、AT 和 TCC 会回滚；Saga 则按日志继续执行。',
+      '没有收到响应时，不能告诉买家下单失败。',
+    ],
+    elsewhere: ['Seata：用 `@GlobalTransactional` 串起订单、库存和账户服务'],
+    topics: [
+      {
+        name: '扣款却没有订单',
+        also: ['订单、库存与账户', '掉单'],
+        step: 'verdict',
+        isOnMap: true,
+      },
+    ],
+  },
+  'shop-replicated-log': {
+    title: '协调者单点故障：决议日志需要副本',
+    summary: '协调者的机器坏了，商品一直被锁着。',
+    steps: {
+      dies: {
+        text: '现在订单是一个 XA 事务，{o1} 是协调者。它刚发出 PREPARE，机器就连同磁盘一起损坏了。',
+      },
+      prepared: {
+        text: '各数据库完成准备，并继续持有行锁。',
+        ask: '一直等不到决议，它们可以怎么做？',
+        choices: { timeout: '超时后回滚', waits: '只能等待' },
+        answer: '它们无法知道别的数据库是否已经收到了提交请求。',
+      },
+      blocked: { text: '买家 2 等不到库存行的锁，下单失败。一台机器损坏，整场秒杀都停了。' },
+      replaced: {
+        text: '新机器接替了 {o1}。它的[决议日志|decision log]是空的，无从知道当初的决议。',
+      },
+      verdict: { text: '除非运维手工结束事务，这些行会一直被锁着。把日志放进 Raft 试试。' },
+    },
+    knobs: { log: { label: '决议日志', choices: ['本地磁盘', 'Raft'] } },
+    outcomes: {
+      raft: '{o1} 的租约到期后，{o2} 接管了它在 Raft 中的日志。日志里没有决议，于是回滚各分支。买家 2 买到了商品。',
+    },
+    remember: [
+      '已准备的分支只能等待决议。',
+      '协调者的日志有多可靠，事务就有多可靠。',
+      '日志放在 Raft 中，任何其他实例都能接着完成。',
+    ],
+    elsewhere: [
+      'Seata：TC 的存储模式用 `db` 或 `raft`，而不是 `file`',
+      'Spanner：协调者本身就是一个 Paxos 组',
+    ],
+    topics: [
+      { name: '协调者单点故障', also: ['协调者宕机', '高可用'], step: 'prepared', isOnMap: true },
+    ],
+  },
+}
