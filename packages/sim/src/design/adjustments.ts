@@ -1,9 +1,10 @@
 /** What else must change when the user changes a design. Each such change is reported. */
 import type { NodeId, TimedFault } from '@lockstep/process'
 import { withOneFinalRead } from '../experiment/edits.ts'
-import { isRole, namesIn } from '../faults/targets.ts'
+import { namesIn } from '../faults/targets.ts'
 import type { Conflict } from '../lab/form.ts'
 import { withField } from '../lab/knob.ts'
+import { labFor } from '../lab/lab-for.ts'
 import type { Lab } from '../lab/lab.ts'
 import type { Scenario } from '../scenario.ts'
 import { siteNamedBy } from '../sites.ts'
@@ -18,7 +19,7 @@ export type Adjustment =
   | ({ readonly type: 'fallback' } & Conflict)
   /** The chosen failure has nothing to hit any more, so the scenario has no faults. */
   | { readonly type: 'failure'; readonly name: string }
-  /** Faults named servers that are gone. A partition that still has two sides stays, without them. */
+  /** Faults named servers or roles that are gone. A partition that still has two sides stays, without them. */
   | {
       readonly type: 'faults'
       readonly absent: readonly NodeId[]
@@ -59,12 +60,13 @@ export function withFittingFaults(lab: Lab, before: Scenario, after: Scenario): 
 function withoutAbsentTargets(lab: Lab, scenario: Scenario): Adjusted {
   const { faults } = scenario
   if (isProfile(faults)) return { scenario, adjustments: [] }
-  const ids = new Set([
-    ...lab.processes(writeOut(lab, scenario)).map(({ id }) => id),
+  const resolved = writeOut(lab, scenario)
+  const targets = new Set([
+    ...lab.processes(resolved).map(({ id }) => id),
+    ...labFor(lab, resolved).roles.map((role) => `@${role}`),
     ...faults.flatMap((fault) => (fault.do === 'add' ? [fault.node] : [])),
   ])
-  const exists = (name: string): boolean =>
-    ids.has(name) || isRole(name) || siteNamedBy(name) !== undefined
+  const exists = (name: string): boolean => targets.has(name) || siteNamedBy(name) !== undefined
   const absent = [...new Set(faults.flatMap(namesIn))].filter((name) => !exists(name))
   if (absent.length === 0) return { scenario, adjustments: [] }
   const fitted = faults.map((fault) => fit(fault, exists))
