@@ -49,14 +49,20 @@ export function refuseEdit(error: unknown, isOfFault: boolean): never {
 export function edited(lab: Lab, scenario: Scenario, edit: Edit): Adjusted {
   if (edit.do === 'set') return changeSettings(lab, scenario, edit.values)
   const changed = withEdit(lab, scenario, edit)
-  const isOfFaults = edit.do === 'fault' || edit.do === 'failure'
-  return isOfFaults
+  return givesFaults(edit)
     ? { scenario: changed, adjustments: [] }
     : withFittingFaults(lab, scenario, changed)
 }
 
+/** Whether an edit says itself what the faults are. */
+export function givesFaults(edit: Edit): boolean {
+  return edit.do === 'fault' || edit.do === 'failure' || edit.do === 'replace'
+}
+
 function withEdit(lab: Lab, scenario: Scenario, edit: Exclude<Edit, { do: 'set' }>): Scenario {
   switch (edit.do) {
+    case 'replace':
+      return edit.scenario
     case 'failure':
       return withFailure(lab, scenario, edit.name)
     case 'fault':

@@ -10,6 +10,8 @@ export type Edit =
   | { readonly do: 'fault'; readonly index?: number; readonly fault?: TimedFault }
   /** One of the lab's named failures takes the place of all faults. */
   | { readonly do: 'failure'; readonly name: string }
+  /** Another scenario of the same lab takes its place, such as one that a search has found. */
+  | { readonly do: 'replace'; readonly scenario: Scenario }
   /** Breaks a rule, or repairs it if it is broken. */
   | { readonly do: 'flaw'; readonly name: string }
   | { readonly do: 'load'; readonly loop: 'closed' | 'open' | 'none' }

@@ -72,6 +72,7 @@ const edit = v.variant('do', [
   }),
   v.strictObject({ do: v.picklist(['flaw', 'failure']), name: id }),
   v.strictObject({ do: v.literal('load'), loop: v.picklist(['closed', 'open', 'none']) }),
+  v.strictObject({ do: v.literal('replace'), scenario: v.looseObject({}) }),
   v.strictObject({ do: v.literal('add-site') }),
   v.strictObject({ do: v.literal('remove-site'), site: name }),
   v.strictObject({ do: v.literal('rename-site'), site: name, name }),

@@ -12,7 +12,8 @@ type SessionRequest = Extract<
       | 'words'
       | 'find'
       | 'search'
-      | 'stop-search' | DesignRequest['type']
+      | 'stop-search'
+      | DesignRequest['type']
       | 'sweep'
       | 'measure'
       | 'stop-measure'

@@ -8,6 +8,7 @@ import {
   shortScenario,
   shrink,
   type ShrinkOptions,
+  type Shrunk,
   swarm,
   swarmScenario,
   type Turn,
@@ -70,7 +71,9 @@ export class Search {
         rule: flaw,
       })
     }
-    await this.#sendShrunk({ ...scenario, seed: violation.seed }, { runsMax: shrinkRuns.flaw })
+    const failing = { ...scenario, seed: violation.seed }
+    const shrunk = await this.#shrink(failing, { runsMax: shrinkRuns.flaw })
+    this.#sendFound(shrunk?.scenario ?? failing, violation.seed)
   }
 
   /** Responds with a short run that breaks the design of `like`, or with how many runs held. */
@@ -82,29 +85,39 @@ export class Search {
       await this.#turn()
       const once = { ...this.#execution, firstSeed: scenario.seed, runs: 1 }
       const { violation, unknown } = await swarm(lab, scenario, once)
-      if (violation !== undefined) {
-        const setup = setupOf(writeOut(lab, scenario))
-        const isAllowed = (smaller: ResolvedScenario<unknown>): boolean =>
-          setupOf(smaller) === setup
-        return this.#sendShrunk(scenario, { runsMax: shrinkRuns.design, isAllowed })
-      }
+      if (violation !== undefined)
+        return this.#sendFound(await this.#fewerFaults(scenario), violation.seed)
       if (unknown !== undefined) undecided++
       this.#reportProgress('search', index + 1, candidates.length)
     }
     send({ type: 'unbroken', request, held: candidates.length - undecided, undecided })
   }
 
-  async #sendShrunk(
+  /** A run whose faults are all needed stays as it is, and so keeps its named failure. */
+  async #fewerFaults(scenario: Scenario): Promise<Scenario> {
+    const resolved = writeOut(this.#options.lab, scenario)
+    if (!isProfile(scenario.faults) && scenario.faults.length < 2) return scenario
+    const shrunk = await this.#shrink(scenario, {
+      runsMax: shrinkRuns.design,
+      isAllowed: (smaller) => setupOf(smaller) === setupOf(resolved),
+    })
+    return shrunk && shrunk.after.faults < shrunk.before.faults ? shrunk.scenario : scenario
+  }
+
+  #shrink(
     scenario: Scenario,
     options: ShrinkOptions & { readonly runsMax: number },
-  ): Promise<void> {
-    const { lab, request, send } = this.#options
-    const shrunk = await shrink(lab, scenario, {
+  ): Promise<Shrunk<object, unknown> | undefined> {
+    return shrink(this.#options.lab, scenario, {
       ...this.#execution,
       ...options,
       onRun: (runs) => this.#reportProgress('shrink', runs, options.runsMax),
     })
-    send({ type: 'found', request, scenario: shrunk?.scenario ?? scenario, seed: scenario.seed })
+  }
+
+  #sendFound(scenario: Scenario, seed: number): void {
+    const { request, send } = this.#options
+    send({ type: 'found', request, scenario, seed })
   }
 
   #reportProgress(phase: 'search' | 'shrink', runs: number, of: number): undefined {
@@ -137,9 +150,10 @@ function candidatesFor(lab: Lab, short: Scenario): readonly Scenario[] {
 }
 
 /**
- * What shrinking may not change, because the user goes on with the run. A shorter quiet period, for one, would leave
- * a repaired design no time to recover.
+ * What shrinking may not change, because the user goes on with the run. A shorter load would end before the named
+ * failures begin, and a shorter quiet period would leave a repaired design no time to recover.
  */
-function setupOf({ nodes, config, net, disk, clocks, quietMs }: ResolvedScenario<unknown>): string {
-  return JSON.stringify([nodes, config, net, disk, clocks, quietMs])
+function setupOf(scenario: ResolvedScenario<unknown>): string {
+  const { nodes, config, net, disk, clocks, healMs, quietMs } = scenario
+  return JSON.stringify([nodes, config, net, disk, clocks, healMs, quietMs])
 }

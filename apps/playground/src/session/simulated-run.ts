@@ -11,7 +11,7 @@ import {
   writeOut,
 } from '@lockstep/sim'
 import { checkEdit, namesIn, withOperation } from '@lockstep/sim/internal'
-import { edited, refuseEdit } from './edits.ts'
+import { edited, givesFaults, refuseEdit } from './edits.ts'
 import type { Edit, Editing } from './experiment-protocol.ts'
 import { figuresCard, formCard } from './experiment-cards.ts'
 import { Inspector } from './inspector.ts'
@@ -118,7 +118,7 @@ export class SimulatedRun implements Run {
       const { scenario, adjustments } = edited(this.#lab, this.#scenario, edit)
       return { scenario: checkEdit(this.#lab, this.#scenario, scenario), adjustments }
     } catch (error) {
-      return refuseEdit(error, edit.do === 'fault' || edit.do === 'failure')
+      return refuseEdit(error, givesFaults(edit))
     }
   }
 

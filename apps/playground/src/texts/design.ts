@@ -44,6 +44,7 @@ export const design = {
     rows: { safe: 'Safe', unsafe: 'Unsafe', undecided: 'Undecided', waiting: 'Running…' },
     incomplete: 'Incomplete',
     holds: (n: number) => `holds in ${runs(n)}`,
+    breaks: (rule: string) => `breaks “${rule}”`,
     undecided: 'undecided',
     inapplicable: 'does not apply',
     latency: 'p50 · p99, ms',

@@ -41,6 +41,7 @@ export const design: DesignTexts = {
     rows: { safe: '安全', unsafe: '不安全', undecided: '无法判定', waiting: '运行中…' },
     incomplete: '未完成',
     holds: (n) => `${count.format(n)} 次均成立`,
+    breaks: (rule) => `违反“${rule}”`,
     undecided: '无法判定',
     inapplicable: '不适用',
     latency: 'p50 · p99（毫秒）',

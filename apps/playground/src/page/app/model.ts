@@ -257,7 +257,10 @@ export class Model {
     this.#setSearching({ type: 'searching', phase: 'search', runs: 0, of: 1 })
     try {
       const response = await this.request(request)
-      if (response.type === 'found') await this.open(response.scenario, undefined)
+      if (response.type !== 'found') return response
+      const { scenario } = response
+      if (request.type === 'break') await this.tryEdit({ do: 'replace', scenario })
+      else await this.open(scenario, undefined)
       return response
     } catch (error) {
       if (!(error instanceof RefusedError && error.code === 'stopped'))

@@ -118,6 +118,9 @@ function Table(props: TabProps & { table: FilledTable }): JSX.Element {
     )
   return (
     <>
+      <Show when={fixed().length > 0}>
+        <p>{designWords.table.fixed(fixed())}</p>
+      </Show>
       <div class="designs-scroll" role="group" aria-label={designWords.table.title} tabindex="0">
         <table>
           <thead>
@@ -143,9 +146,7 @@ function Table(props: TabProps & { table: FilledTable }): JSX.Element {
           </tbody>
         </table>
       </div>
-      <p class="meta">
-        {fixed().length > 0 && designWords.table.fixed(fixed())} {designWords.table.caption}
-      </p>
+      <p class="meta">{designWords.table.caption}</p>
     </>
   )
 }
@@ -194,8 +195,8 @@ function Row(props: TabProps & { row: DesignRow; parts: readonly string[] }): JS
 function Cell(props: { cell: DesignCell; open: (trial: Trial) => void }): JSX.Element {
   const { model } = useApp()
   const text = ({ verdict }: Trial): string => {
-    if (verdict.is === 'violated') return translateName('checker', verdict.by)
-    const { holds, undecided } = designWords.table
+    const { breaks, holds, undecided } = designWords.table
+    if (verdict.is === 'violated') return breaks(translateName('checker', verdict.by))
     return verdict.is === 'holds' ? holds(props.cell.trials.length) : undecided
   }
   return (

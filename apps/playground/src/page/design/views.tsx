@@ -37,7 +37,7 @@ export function DesignViews(props: { editor: Editor }): JSX.Element {
   createEffect(() => view.picture() !== picture() && view.setPicture(picture()))
   const open = async ({ scenario }: Trial): Promise<void> => {
     model.player.pause()
-    if (!(await model.open(scenario, undefined, (1000 * scenario.healMs) / 2))) return
+    if (!(await editor.edit({ do: 'replace', scenario }, (1000 * scenario.healMs) / 2))) return
     setWanted(undefined)
     showViolation()
   }
