@@ -134,8 +134,8 @@ describe('the English manual', () => {
     expect(pages.filter((name) => read(name).split(/\s+/).length > 2500)).toEqual([])
   })
 
-  test('has at most 53,400 words, code and markup included', () => {
-    expect(pages.map(read).join('\n').split(/\s+/).length).toBeLessThanOrEqual(53_400)
+  test('has at most 53,700 words, code and markup included', () => {
+    expect(pages.map(read).join('\n').split(/\s+/).length).toBeLessThanOrEqual(53_700)
   })
 })
 

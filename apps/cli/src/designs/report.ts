@@ -9,7 +9,9 @@ export function designLines({ scenario, rows, failures, seeds }: DesignTable): r
   const valueIn = ({ design }: DesignRow, name: string): string => String(design[name] ?? '-')
   const valuesOf = (name: string): string[] => [...new Set(rows.map((row) => valueIn(row, name)))]
   const varying = names.filter((name) => valuesOf(name).length > 1)
-  const fixed = names.flatMap((name) => (varying.includes(name) ? [] : `${name}=${valuesOf(name).join()}`))
+  const fixed = names.flatMap((name) =>
+    varying.includes(name) ? [] : `${name}=${valuesOf(name).join()}`,
+  )
   const body = rows.map((row) => [
     ...varying.map((name) => valueIn(row, name)),
     row.is,
@@ -54,6 +56,6 @@ export function designRecords({ rows }: DesignTable): readonly Readonly<Record<s
 
 function textOf({ shown, trials }: DesignCell): string {
   if (shown === undefined) return 'does not apply'
-  if (shown.verdict.is === 'violated') return shown.verdict.by
+  if (shown.verdict.is === 'violated') return `breaks '${shown.verdict.by}'`
   return shown.verdict.is === 'unknown' ? 'undecided' : `holds in ${trials.length}`
 }

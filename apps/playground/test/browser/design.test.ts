@@ -1,0 +1,55 @@
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { findChromium, Playground } from './browser.ts'
+
+const verdict = (page: Page, is: string) =>
+  page.locator(`[data-testid=verdict-line][data-verdict=${is}]`)
+const chosen = (page: Page, choice: string) =>
+  page.locator(`[data-choice="${choice}"][aria-pressed=true]`)
+
+async function choose(page: Page, choice: string): Promise<void> {
+  await page.locator(`[data-choice="${choice}"]`).click()
+  await chosen(page, choice).waitFor()
+}
+
+describe.skipIf(!findChromium())('the shop', () => {
+  let playground: Playground
+
+  beforeAll(async () => {
+    playground = await Playground.start(false)
+  })
+
+  afterAll(() => playground.end())
+
+  test('oversells after four clicks, and holds under the same fault after one more', async () => {
+    const { page, errors } = await playground.open('')
+    await page.getByTestId('new-experiment').click()
+    await page.getByRole('link', { name: 'The shop', exact: true }).last().click()
+    await choose(page, 'failure=pause')
+    await choose(page, 'lock=none')
+    expect(await page.getByTestId('adjustments').innerText()).toContain('Fencing token')
+    expect(await verdict(page, 'violated').innerText()).toContain('Oversold')
+    await choose(page, 'stock=conditional')
+    await verdict(page, 'holds').waitFor()
+    await chosen(page, 'failure=pause').waitFor()
+    expect(errors).toEqual([])
+    await page.close()
+  })
+
+  test('has a table whose cells open their runs, and shows its code', async () => {
+    const { page, errors } = await playground.open('?view=experiment&lab=shop')
+    await page.getByTestId('view-code').click()
+    await page.getByTestId('code').getByText('class').first().waitFor()
+    await page.getByTestId('view-designs').click()
+    await page.locator('tbody tr:first-child td:nth-of-type(3)[data-cell=violated] button').click()
+    await verdict(page, 'violated').waitFor()
+    await page.getByTestId('view-designs').click()
+    await page.getByRole('button', { name: 'Cancel' }).click()
+    await page.locator('[data-testid=designs][data-state=cancelled]').waitFor()
+    expect(await page.getByTestId('designs').innerText()).not.toContain('before your last change')
+    await chosen(page, 'lock=none').waitFor()
+    await chosen(page, 'failure=pause').waitFor()
+    expect(errors).toEqual([])
+    await page.close()
+  })
+})
