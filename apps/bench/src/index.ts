@@ -7,9 +7,11 @@ export type Bench = () => Promise<readonly object[]>
 export const benches: Readonly<Record<string, Bench>> = {
   sim: async () => {
     const { benchSimulator } = await import('./simulator.ts')
+    const { benchExperiment } = await import('./experiment.ts')
     const { benchSwarms } = await import('./swarms.ts')
     const steps = await benchSimulator(labNamed('raft'))
-    return [...steps, ...(await benchSwarms(labs, { runs: 200, rounds: 3 }))]
+    const sale = await benchExperiment(labNamed('shop'), 7)
+    return [...steps, sale, ...(await benchSwarms(labs, { runs: 200, rounds: 3 }))]
   },
   scaling: async () => {
     const { benchScaling, workloads } = await import('./scaling.ts')

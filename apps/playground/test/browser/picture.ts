@@ -8,7 +8,7 @@ const endings = [
   ['zh', '.zh.png'],
 ] as const
 
-/** Captures the home page and a step of a lesson for the README of each language: `npm run picture`. */
+/** Captures the shop, the home page and a step of a lesson for the README of each language: `npm run picture`. */
 const playground = await Playground.start()
 try {
   for (const [lang, ending] of endings) {

@@ -76,7 +76,7 @@ export const perform: Perform<ShopConfig, ShopOp, ShopValue> = async (
   if (op.type === 'audit') {
     const value = await audit(port, nodes, config)
     return value === undefined
-      ? english.failure('info', { say: 'never-quiet' })
+      ? english.failure('fail', { say: 'never-quiet' })
       : { type: 'ok', value }
   }
   const { buyer } = op

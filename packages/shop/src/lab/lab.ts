@@ -40,6 +40,8 @@ export const shopLab: Lab<ShopConfig, ShopOp, ShopValue> = composeLab({
   config: shopConfig,
   configSchema,
   op: operationSchema,
+  net: { delaySpreadMs: 2 },
+  disk: { syncSpreadMs: 2 },
   scenario: {
     nodes: 2,
     work: { clients: 6, operations: 42, thinkMs: 450, timeoutMs: 4_000 },

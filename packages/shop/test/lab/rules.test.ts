@@ -1,0 +1,227 @@
+import { fc, test } from '@fast-check/vitest'
+import type { HistoryEvent } from '@lockstep/process'
+import { describe, expect } from 'vitest'
+import type { Audit } from '../../src/lab/audit.ts'
+import type { ShopOp, ShopValue } from '../../src/lab/buyers.ts'
+import { judges, somebodyServed } from '../../src/lab/rules.ts'
+
+type Event = HistoryEvent<ShopOp, ShopValue>
+
+/** What becomes of a request: it is answered, or is refused, or has no answer and may or may not have an effect. */
+const fates = [
+  'answered',
+  'refused',
+  'lost',
+  'unanswered',
+  'waiting',
+  'waiting with an order',
+] as const
+const sales = fc.record({
+  items: fc.integer({ min: 1, max: 6 }),
+  requests: fc.array(fc.constantFrom(...fates), { maxLength: 12 }),
+})
+
+/** A correct shop that serves one buyer at a time, after a first one who gets an item. */
+function saleOf({
+  items,
+  requests,
+}: {
+  items: number
+  requests: readonly (typeof fates)[number][]
+}) {
+  const events: Event[] = []
+  const orders: { buyer: number; order: string }[] = []
+  for (const [id, fate] of (['answered', ...requests] as const).entries()) {
+    const [buyer, order] = [id + 1, `order ${id}`]
+    const base = { id, at: id, client: `c${buyer}` }
+    events.push({ ...base, type: 'invoke', op: { type: 'buy', buyer } })
+    const sells =
+      orders.length < items && ['answered', 'unanswered', 'waiting with an order'].includes(fate)
+    if (sells) orders.push({ buyer, order })
+    const value = { type: sells ? 'placed' : 'sold-out', order, limit: items } as const
+    if (fate === 'answered') events.push({ ...base, type: 'ok', value })
+    else if (!fate.startsWith('waiting'))
+      events.push({ ...base, type: fate === 'refused' ? 'fail' : 'info', why: fate })
+  }
+  const audit: Audit = {
+    type: 'audited',
+    items,
+    left: items - orders.length,
+    taken: orders.map((one, index) => ({
+      ...one,
+      before: items - index,
+      after: items - index - 1,
+    })),
+    orders,
+    spent: orders.map(({ buyer }) => [buyer, 30]),
+    stuck: [],
+  }
+  return { events, audit }
+}
+
+function withAudit(events: readonly Event[], value: Audit): Event[] {
+  const base = { id: 100, at: 100, client: 'final' }
+  return [
+    ...events,
+    { ...base, type: 'invoke', op: { type: 'audit' } },
+    { ...base, type: 'ok', value },
+  ]
+}
+
+function served(id: number, buyer: number, value: ShopValue): Event[] {
+  const base = { id, at: id, client: `late${id}` }
+  return [
+    { ...base, type: 'invoke', op: { type: 'buy', buyer } },
+    { ...base, type: 'ok', value },
+  ]
+}
+
+const violations = (history: readonly Event[]) =>
+  judges.flatMap((one) => one.judge(history) ?? []).filter((verdict) => verdict.is === 'violated')
+
+type Sale = ReturnType<typeof saleOf>
+
+const mistakes: readonly [
+  mistake: string,
+  rule: string,
+  say: string,
+  plant: (sale: Sale) => Event[],
+][] = [
+  [
+    'a sale that the stock did not count',
+    'nothing oversold',
+    'inflated',
+    ({ events, audit }) => withAudit(events, { ...audit, left: audit.left + 1 }),
+  ],
+  [
+    'more orders than items, without an audit',
+    'nothing oversold',
+    'oversold',
+    ({ events, audit: { items } }) => [
+      ...events,
+      ...Array.from({ length: items }, (_, i) =>
+        served(200 + i, 50 + i, { type: 'placed', order: `more ${i}`, limit: items }),
+      ).flat(),
+    ],
+  ],
+  [
+    'a payment without an order',
+    'money conserved',
+    'paid-without-order',
+    ({ events, audit }) => withAudit(events, { ...audit, spent: [...audit.spent, [99, 30]] }),
+  ],
+  [
+    'an order without a payment',
+    'money conserved',
+    'paid-wrong',
+    ({ events, audit }) => withAudit(events, { ...audit, spent: audit.spent.slice(1) }),
+  ],
+  [
+    'an id of a stored order for another buyer',
+    'no order id twice',
+    'id-twice',
+    ({ events, audit }) =>
+      withAudit(
+        [...events, ...served(200, 99, { type: 'no-money', order: 'order 0', limit: 0 })],
+        audit,
+      ),
+  ],
+  [
+    'a confirmed order that does not exist',
+    'every answer true',
+    'order-missing',
+    ({ events, audit }) =>
+      withAudit(events, {
+        ...audit,
+        left: audit.left + 1,
+        orders: audit.orders.slice(1),
+        spent: audit.spent.slice(1),
+      }),
+  ],
+  [
+    'an order whose buyer was refused',
+    'every answer true',
+    'order-refused',
+    ({ events, audit }) =>
+      withAudit(events.with(1, { type: 'fail', id: 0, at: 0, client: 'c1', why: 'busy' }), audit),
+  ],
+  [
+    "'sold out' before any order",
+    'every answer true',
+    'early-sold-out',
+    ({ events, audit }) =>
+      withAudit(
+        [...served(200, 99, { type: 'sold-out', order: 'early', limit: audit.items }), ...events],
+        audit,
+      ),
+  ],
+  [
+    "'no money' for a full account",
+    'every answer true',
+    'early-no-money',
+    ({ events, audit }) =>
+      withAudit(
+        [...events, ...served(200, 99, { type: 'no-money', order: 'rich', limit: 3 })],
+        audit,
+      ),
+  ],
+  [
+    'an item that is gone',
+    'nothing left reserved',
+    'items-gone',
+    ({ events, audit }) => withAudit(events, { ...audit, left: audit.left - 1 }),
+  ],
+  [
+    'a prepared branch',
+    'nothing left reserved',
+    'order-stuck',
+    ({ events, audit }) => withAudit(events, { ...audit, stuck: [{ at: 'stock', buyer: 1 }] }),
+  ],
+  [
+    'a lock that is never released',
+    'nothing left reserved',
+    'lock-stuck',
+    ({ events, audit }) => withAudit(events, { ...audit, stuck: [{ at: 'o1', buyer: null }] }),
+  ],
+]
+
+describe("the shop's rules", () => {
+  test.prop([sales])('hold in a correct sale, also while buyers still wait', (given) => {
+    const { events, audit } = saleOf(given)
+    expect(judges.map((one) => one.judge(withAudit(events, audit))?.is)).toEqual(
+      judges.map(() => 'holds'),
+    )
+    expect(violations(events)).toEqual([])
+  })
+
+  test.prop([sales])('do not miss an order that was placed after the audit', (given) => {
+    const { events, audit } = saleOf(given)
+    fc.pre(audit.left > 0)
+    const late = served(200, 99, { type: 'placed', order: 'late', limit: audit.items })
+    expect(violations([...withAudit(events, audit), ...late])).toEqual([])
+  })
+
+  describe.each(mistakes)('find %s', (_, by, say, plant) => {
+    test.prop([sales])(`by '${by}' alone, and name operations of the history`, (given) => {
+      const history = plant(saleOf(given))
+      const found = violations(history)
+      expect(found).toMatchObject([{ by, fact: { say } }])
+      const { operations = [] } = found[0] ?? {}
+      expect(operations.length).toBeGreaterThan(0)
+      expect(history.map(({ id }) => id)).toEqual(expect.arrayContaining([...operations]))
+    })
+  })
+
+  test('leave a sale undecided in which nobody was served, unless a fault explains that', () => {
+    const history: Event[] = [
+      { type: 'invoke', id: 0, at: 0, client: 'c1', op: { type: 'buy', buyer: 1 } },
+      { type: 'fail', id: 0, at: 1, client: 'c1', why: 'busy' },
+    ]
+    const verdicts = [[], [{ do: 'crash', node: 'o1', at: 0 }] as const].map(
+      (faults) =>
+        somebodyServed.judge(history, { healMs: 1, work: { script: [], timeoutMs: 1 }, faults }, 0)
+          .is,
+    )
+    expect(verdicts).toEqual(['unknown', 'holds'])
+  })
+})

@@ -1,0 +1,50 @@
+import { fc, test } from '@fast-check/vitest'
+import { blankScenario, writeOut } from '@lockstep/sim'
+import { describe, expect } from 'vitest'
+import { conflictIn } from '../../src/lab/design.ts'
+import { shopLab } from '../../src/lab/lab.ts'
+import { drawDesign } from '../../src/lab/settings.ts'
+import { designs, isSafe, survivesCrashes } from './designs.ts'
+
+const draws = fc.infiniteStream(fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }))
+const anyDesign = fc.constantFrom(...designs)
+const parts = fc.subarray(['ids', 'stock', 'lock', 'fence', 'tx', 'log'] as const)
+
+describe("a swarm's design", () => {
+  test.prop([anyDesign, parts, draws])(
+    'keeps the given parts, has no conflict, and is safe whenever they allow it',
+    (design, names, stream) => {
+      const given = Object.fromEntries(names.map((name) => [name, design[name]]))
+      const drawn = drawDesign(() => stream.next().value, given)
+      expect(drawn).toMatchObject(given)
+      expect(conflictIn(drawn)).toBeUndefined()
+      if (survivesCrashes(design)) expect(survivesCrashes(drawn)).toBe(true)
+      if (isSafe(design)) expect(drawn.losesDisks).toBe(drawn.log === 'raft')
+    },
+  )
+
+  test.prop([anyDesign, draws])('that is given whole meets every fault', (design, stream) => {
+    expect(drawDesign(() => stream.next().value, design).losesDisks).toBe(true)
+  })
+})
+
+test.prop([anyDesign])('only the servers that a design needs are started', (config) => {
+  const { ids, lock, log } = config
+  const groups = shopLab.groups?.(writeOut(shopLab, { ...blankScenario(shopLab), config })) ?? []
+  const needed = {
+    service: true,
+    stock: true,
+    account: true,
+    orders: true,
+    ids: ['database', 'redis', 'leaf'].includes(ids),
+    counter: ids === 'redis',
+    redis: ['redis', 'sentinel', 'redlock'].includes(lock),
+    zookeeper: lock === 'zookeeper',
+    raft: lock === 'etcd' || log === 'raft' || ids === 'snowflake',
+  }
+  expect(groups.map(({ name }) => name).sort()).toEqual(
+    Object.entries(needed)
+      .flatMap(([name, is]) => (is ? [name] : []))
+      .sort(),
+  )
+})
