@@ -30,6 +30,8 @@ describe.skipIf(!findChromium())('the architecture of a composed lab', () => {
     )
     expect((await page.evaluate<AxeResults>("axe.run('.pictures')")).violations).toEqual([])
 
+    // Until a Tab, Enter is a shortcut of the page.
+    await page.keyboard.press('Tab')
     await page.getByRole('button', { name: 'Raft', exact: true }).press('Enter')
     await page.locator('.stage [data-node=r5]').waitFor()
     expect(await page.locator('[data-node]').count()).toBe(5)

@@ -11,7 +11,7 @@ import {
   setupOf,
 } from '../../src/page/pictures/picture-input.ts'
 import { callsOf, clientsBox, gridOf, stackOf } from '../../src/page/pictures/system/layout.ts'
-import { arrowsOf, membersOf } from '../../src/page/pictures/system/parts.ts'
+import { arrowsOf, linesOf, membersOf } from '../../src/page/pictures/system/parts.ts'
 import { rulesAt } from '../../src/page/pictures/system/rules.ts'
 import {
   evidenceOf,
@@ -125,6 +125,19 @@ describe('the picture of a composed lab', () => {
       groups().flatMap((group) => membersOf(atMs(ms), group).flatMap(({ rows }) => rows))
     expect(rowsAt(890)).toMatchObject([{ name: 'count' }])
     expect(rowsAt(915)).toEqual([])
+  })
+
+  test("keeps a long box's totals with their notes, its wrong rows and its newest ones", () => {
+    const rows = [...'abcdefg'].map((name) => ({
+      name,
+      isWrong: name === 'd',
+      ...(name === 'a' && { note: 'note' }),
+    }))
+    const shown = (count: number) => linesOf([{ title: '', rows }], count).map(({ name }) => name)
+    expect([shown(2), shown(5)]).toEqual([
+      ['a', 'note'],
+      ['a', 'note', 'b', 'd', 'g'],
+    ])
   })
 
   test('hides a verdict until its moment', () => {

@@ -2,9 +2,18 @@
 import type { GroupOutline, PictureKind } from '@lockstep/sim'
 import type { PictureSetup } from './picture-input.ts'
 
-/** The setup of an opened group's pictures. */
-export function withinGroup<Setup extends PictureSetup>(setup: Setup, group: GroupOutline): Setup {
-  return { ...setup, group, cast: group.members, logs: group.members }
+/** The setup of an opened group's picture. The lanes also have its callers, or a database would get no message. */
+export function withinGroup(
+  setup: PictureSetup,
+  group: GroupOutline,
+  kind: PictureKind,
+): PictureSetup {
+  const { name, members } = group
+  const others = kind === 'lanes' ? (setup.run.header.system?.groups ?? []) : []
+  const callers = others.flatMap((one) =>
+    one !== group && one.calls?.includes(name) ? one.members : [],
+  )
+  return { ...setup, group, cast: [...callers, ...members], logs: members }
 }
 
 /** The tabs of an opened group. */

@@ -158,7 +158,7 @@ function GroupPictures(props: {
           </GroupBar>
         )}
       </systemParts.Show>
-      <Stack kinds={shown()} setup={withinGroup(props.setup, props.group)} />
+      <Stack kinds={shown()} setup={withinGroup(props.setup, props.group, chosen())} />
     </>
   )
 }

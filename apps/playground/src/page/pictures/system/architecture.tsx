@@ -28,6 +28,8 @@ export function Architecture(props: Props): JSX.Element {
   const [areas, watch] = createAreas()
   const grid = createMemo(() => gridOf(props.groups))
   const columns = (): number => Math.max(...Array.from(grid().values(), ({ column }) => column))
+  const hasClientsAlone = (): boolean =>
+    [...grid().values()].filter(({ column }) => column === 1).length === 1
   const isStack = createMemo(() => size().width < columns() * columnMinPx)
   const cells = createMemo(() => (isStack() ? stackOf(props.groups) : grid()))
   const arrows = createMemo(() => arrowsOf(props.input, props.groups))
@@ -48,7 +50,7 @@ export function Architecture(props: Props): JSX.Element {
       <div
         class="system-grid"
         classList={{ stacked: isStack() }}
-        style={{ '--columns': columns() }}
+        style={{ '--first': hasClientsAlone() ? '0.6fr' : '1fr', '--others': columns() - 1 }}
         ref={watch}
       >
         <svg aria-hidden="true">

@@ -27,7 +27,7 @@ export function ArrowView(props: {
   return (
     <g
       class="system-arrow"
-      classList={{ busy: props.arrow.isBusy }}
+      classList={{ carrying: props.arrow.isBusy }}
       data-call={`${props.arrow.from}>${props.arrow.to}`}
       data-cut={props.arrow.cut}
     >

@@ -67,7 +67,7 @@ function Rows(props: { member: Member }): JSX.Element {
     <div class="member-rows">
       <Index each={props.member.rows} fallback={<p>{state()}</p>}>
         {(row) => (
-          <p classList={{ wrong: row().isWrong === true }} title={`${row().name} ${row().value}`}>
+          <p classList={{ wrong: row().isWrong }} title={`${row().name} ${row().value}`}>
             <span>{row().name}</span>
             <b>{row().value}</b>
           </p>

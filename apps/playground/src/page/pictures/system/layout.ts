@@ -82,7 +82,7 @@ export function gridOf(groups: readonly Part[]): ReadonlyMap<string, Cell> {
   )
 }
 
-/** Single servers, such as databases, go to the right, and ensembles above and below. */
+/** The last single servers, such as databases, go to the right, and ensembles above and below. */
 function starOf(
   hub: string,
   called: readonly string[],
@@ -90,14 +90,16 @@ function starOf(
 ): ReadonlyMap<string, Cell> {
   const sizeOf = (name: string): number =>
     groups.find((one) => one.name === name)?.members.length ?? 0
-  const singles = called.filter((name) => sizeOf(name) === 1).length
-  const count = Math.min(rightMax, Math.max(singles, called.length - 2))
-  const bySize = called.toSorted((a, b) => Math.sign(sizeOf(a) - 1) - Math.sign(sizeOf(b) - 1))
+  const singles = called.filter((name) => sizeOf(name) === 1)
+  const ensembles = called.filter((name) => !singles.includes(name))
+  const count = Math.min(rightMax, Math.max(singles.length, called.length - 2))
+  const right = [...ensembles, ...singles].slice(called.length - count)
+  const inOrder = [...right, ...[...ensembles, ...singles].filter((name) => !right.includes(name))]
   const free = [...(around.right[count] ?? []), ...around.others]
   return new Map([
     [clientsBox, { column: 1, row: 2 }],
     [hub, { column: 2, row: 2 }],
-    ...bySize.flatMap((name, i) => (free[i] ? [[name, free[i]] as const] : [])),
+    ...inOrder.flatMap((name, i) => (free[i] ? [[name, free[i]] as const] : [])),
   ])
 }
 

@@ -1,11 +1,10 @@
 /** What the boxes and arrows of an architecture show at a moment. */
 import type { NodeId } from '@lockstep/process'
-import { finalReaderId, type GroupOutline, type Portrait } from '@lockstep/sim'
+import { type Box, type BoxRow, finalReaderId, type GroupOutline } from '@lockstep/sim'
 import type { OperationCard } from '../../../session/protocol.ts'
 import type { Run } from '../../run/run.ts'
 import { appearanceAt, type NodeAppearance } from '../../stage/appearance.ts'
 import { speakerOf } from '../../translate-run.ts'
-import { type ShownRow, shownBox } from '../boxes/shown-box.ts'
 import type { PictureInput } from '../picture-input.ts'
 import { type Call, callsOf, clientsBox } from './layout.ts'
 
@@ -15,7 +14,11 @@ export interface Member extends NodeAppearance {
   readonly label: string
   /** Whether it has no link to most of the other members. */
   readonly isCutOff: boolean
-  readonly rows: readonly ShownRow[]
+  readonly rows: readonly {
+    readonly name: string
+    readonly value: string
+    readonly isWrong: boolean
+  }[]
 }
 
 /** An arrow with the state of the links that it stands for. */
@@ -27,6 +30,7 @@ export interface Arrow extends Call {
 
 /** The rows of all members of a box. */
 const rowsMax = 4
+const firstRows = 2
 const labelMax = 3
 
 /** An ensemble shows only its nodes, because its replicas hold the same. */
@@ -38,12 +42,27 @@ export function isEnsemble(run: Run, { members }: GroupOutline): boolean {
 /** The most rows that a member ever shows. Its box keeps room for them, so that nothing moves while playing. */
 export function rowsReserved(run: Run, group: GroupOutline): number {
   if (isEnsemble(run, group)) return 0
-  const countOf = ({ boxes = [] }: Portrait): number =>
-    boxes.reduce((sum, { rows }) => sum + rows.length, 0)
-  const most = group.members
-    .flatMap((id) => run.portraits.all.get(id)?.values ?? [])
-    .reduce((count, portrait) => Math.max(count, countOf(portrait)), 0)
-  return Math.min(most, rowsShown(group))
+  const most = rowsShown(group)
+  let reserved = 0
+  for (const id of group.members)
+    for (const { boxes = [] } of run.portraits.all.get(id)?.values ?? []) {
+      reserved = Math.max(reserved, linesOf(boxes, most).length)
+      if (reserved === most) return most
+    }
+  return reserved
+}
+
+/** The first rows with their notes, which usually are totals. Then the last rows, and wrong ones above all. */
+export function linesOf(boxes: readonly Box[], count: number): readonly BoxRow[] {
+  const rows = boxes.flatMap((box) => box.rows)
+  const first = rows
+    .slice(0, firstRows)
+    .flatMap((row) => (row.note === undefined ? [row] : [row, { name: row.note }]))
+    .slice(0, count)
+  const rest = rows.slice(firstRows)
+  const ranked = rest.toSorted((a, b) => Number(a.isWrong === true) - Number(b.isWrong === true))
+  const last = ranked.toReversed().slice(0, count - first.length)
+  return [...first, ...rest.filter((row) => last.includes(row))]
 }
 
 export function membersOf({ run, moment }: PictureInput, group: GroupOutline): readonly Member[] {
@@ -64,7 +83,11 @@ export function membersOf({ run, moment }: PictureInput, group: GroupOutline): r
       note: appearance.summary?.note === `${run.header.epoch} 0` ? '' : appearance.note,
       label: labelOf(id, members.length),
       isCutOff: unreachable.length > (members.length - 1) / 2,
-      rows: kept.flatMap((box) => shownBox(speaker, box).rows).slice(0, rowsShown(group)),
+      rows: linesOf(kept, rowsShown(group)).map((line) => ({
+        name: speaker.say(line.name),
+        value: speaker.say(line.value ?? ''),
+        isWrong: line.isWrong === true,
+      })),
     }
   })
 }
@@ -113,8 +136,10 @@ function isCut(run: Run, one: NodeId, other: NodeId, row: number): boolean {
   return run.states.link(one, other, row).cut || run.states.link(other, one, row).cut
 }
 
-/** 'sentinel2' becomes 's2'. */
+/** 'sentinel2' becomes 's2', and 'replica' 'rep'. */
 function labelOf(id: NodeId, members: number): string {
   if (id.length <= labelMax) return id
-  return members === 1 ? '' : id.charAt(0) + (/\d{1,2}$/.exec(id)?.[0] ?? id.charAt(1))
+  if (members === 1) return ''
+  const number = /\d{1,2}$/.exec(id)?.[0]
+  return number === undefined ? id.slice(0, labelMax) : id.charAt(0) + number
 }

@@ -23,7 +23,7 @@ export interface Waterfall {
   /** From the request to its response or, before that, to the moment. Microseconds. */
   readonly took: number
   readonly hasEnded: boolean
-  /** In the order in which they began. */
+  /** In the order in which they ended, so that a part keeps its number. */
   readonly bars: readonly Bar[]
 }
 
@@ -73,7 +73,6 @@ export function waterfallOf(input: PictureInput, card: OperationCard): Waterfall
     .filter((span) => span.request === request && span.row <= moment.row)
     .map((span) => ({ ...span, end: run.timeOf(span.row), took: span.tookMs * 1000 }))
     .filter(({ end }) => invokedAt <= end && end < until)
-    .toSorted((a, b) => a.end - a.took - (b.end - b.took))
   const took = timeOf(card, moment.at)
   // A server may go on after its response, or after the client has given up.
   const length = Math.max(1, took, ...spans.map(({ end }) => end - invokedAt))

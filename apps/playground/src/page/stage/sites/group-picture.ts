@@ -1,7 +1,7 @@
 import type { GroupOutline } from '@lockstep/sim'
 import { clientsAt } from '../../run/participants.ts'
 import type { Run } from '../../run/run.ts'
-import { healthyLink } from '../../run/states.ts'
+import { healthyLink, linkKey } from '../../run/states.ts'
 import { speakerOf } from '../../translate-run.ts'
 import type { Space } from '../geometry.ts'
 import type { Grouping } from '../grouping.ts'
@@ -9,7 +9,7 @@ import { drawBox } from './draw.ts'
 import { layOutSites } from './layout.ts'
 import { siteTexts } from './texts.ts'
 
-/** A box for the clients, and one for each group of a composed lab. Links between boxes show only their faults. */
+/** A box for the clients, and one for each group of a composed lab. Between boxes, only used links with a fault show. */
 export function groupPicture(
   run: Run,
   row: number,
@@ -37,7 +37,8 @@ export function groupPicture(
       routes.filter(
         ({ from, to }) =>
           groups.some(({ members }) => members.includes(from) && members.includes(to)) ||
-          shown.states.link(from, to, at) !== healthyLink,
+          (shown.flights.links.has(linkKey(from, to)) &&
+            shown.states.link(from, to, at) !== healthyLink),
       ),
   }
 }
