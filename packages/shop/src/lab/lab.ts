@@ -15,6 +15,7 @@ import {
 } from './buyers.ts'
 import { configSchema, type ShopConfig, shopConfig } from './design.ts'
 import { english } from './english.ts'
+import { experiments } from './experiments.ts'
 import { randomFaults } from './failures.ts'
 import { flaws } from './flaws.ts'
 import { form } from './form.ts'
@@ -23,7 +24,7 @@ import { groups } from './groups.ts'
 import { legend, name, portrait, summary } from './portraits.ts'
 import { marks, report, requestSpan } from './reports.ts'
 import { role, roles } from './roles.ts'
-import { judges } from './rules.ts'
+import { judges, somebodyServed } from './rules.ts'
 import { orderIds } from './servers.ts'
 import { settings } from './settings.ts'
 import { words } from './words.ts'
@@ -62,7 +63,9 @@ export const shopLab: Lab<ShopConfig, ShopOp, ShopValue> = composeLab({
   role,
   losableDisks: ({ nodes, config }) => (config.losesDisks ? orderIds(nodes) : []),
   judges,
+  demands: [somebodyServed],
   form,
+  experiments,
   words,
   operation: (op, value) => english.say(reportOperation(op, value)),
   console: { examples: consoleExamples, parse: parseOperation },
