@@ -128,7 +128,7 @@ describe('the picture of a composed lab', () => {
   })
 
   test("keeps a long box's totals with their notes, its wrong rows and its newest ones", () => {
-    const rows = [...'abcdefg'].map((name) => ({
+    const rows = 'a b c d e f g'.split(' ').map((name) => ({
       name,
       isWrong: name === 'd',
       ...(name === 'a' && { note: 'note' }),

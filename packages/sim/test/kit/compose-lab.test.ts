@@ -197,7 +197,7 @@ describe('in a composed lab of any groups', () => {
   ])('%s', (_, law) => holds(law, composed()))
 
   const lab = composed()
-  const { forScenario: _, ...unbound } = lab
+  const unbound: Composed = { ...lab, forScenario: () => lab }
   const withoutPrefixes = JSON.stringify(lab.words).replaceAll(/"(red|green):/g, '"')
   const firstGroups: Composed['invariants'] = ({ config }) =>
     config.parts.map(groupOf)[0]?.invariants?.() ?? { stepped: () => undefined }
