@@ -39,7 +39,7 @@ export const home = {
   learn: {
     title: 'Learn',
     text: (lessons: number) =>
-      `${lessons} lessons, from design principles to distributed locks, with Java code and interview questions.`,
+      `${lessons} lessons, from design principles to a flash sale, with Java code and interview questions.`,
     review: (missed: number) =>
       `Review ${missed} missed ${missed === 1 ? 'question' : 'questions'}`,
   },

@@ -1,4 +1,4 @@
-import { type NodeId, unreachable } from '@lockstep/process'
+import type { NodeId } from '@lockstep/process'
 import Pause from 'lucide-solid/icons/pause'
 import Play from 'lucide-solid/icons/play'
 import { createSignal, For, Index, type JSX, onCleanup, onMount, Show } from 'solid-js'
@@ -124,22 +124,12 @@ function placeOf(id: NodeId): readonly [x: number, y: number] {
 
 function sentenceOf(story: Story): string {
   const { stories } = homeTexts
-  switch (story.is) {
-    case 'starting':
-      return stories.starting
-    case 'steady':
-      return stories.steady(story.leader, story.term)
-    case 'no-majority':
-      return stories.noMajority(story.up, story.all)
-    case 'leaderless':
-      return stories.leaderless(story.crashed)
-    case 'led': {
-      const { crashed, leader, electedAfterMs, writes } = story
-      return electedAfterMs === undefined
-        ? stories.stillLeads(crashed, leader, writes)
-        : stories.elected(crashed, leader, electedAfterMs, writes)
-    }
-    default:
-      return unreachable(story)
-  }
+  if (story.is === 'starting') return stories.starting
+  if (story.is === 'steady') return stories.steady(story.leader, story.term)
+  if (story.is === 'no-majority') return stories.noMajority(story.up, story.all)
+  if (story.is === 'leaderless') return stories.leaderless(story.crashed)
+  const { crashed, leader, electedAfterMs, writes } = story
+  return electedAfterMs === undefined
+    ? stories.stillLeads(crashed, leader, writes)
+    : stories.elected(crashed, leader, electedAfterMs, writes)
 }
