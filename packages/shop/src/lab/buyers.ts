@@ -76,7 +76,7 @@ export const perform: Perform<ShopConfig, ShopOp, ShopValue> = async (
   if (op.type === 'audit') {
     const value = await audit(port, nodes, config)
     return value === undefined
-      ? english.failure('info', { say: 'never-quiet' })
+      ? english.failure('fail', { say: 'never-quiet' })
       : { type: 'ok', value }
   }
   const { buyer } = op
@@ -86,7 +86,7 @@ export const perform: Perform<ShopConfig, ShopOp, ShopValue> = async (
   const request = { type: 'Buy', connection: service.connection, buyer }
   const reply = (await port.call(service.node, request, work.timeoutMs)) as Answered | undefined
   if (reply === undefined)
-    return english.failure(rulesWith(flaws, config).onSilence, { say: 'no-response' })
+    return english.failure(rulesWith(flaws).onSilence, { say: 'no-response' })
   const { answer } = reply
   if (answer.is === 'in-doubt') return english.failure('info', { say: 'answer-in-doubt' })
   const type = answer.is === 'refused' ? answer.reason : answer.is
