@@ -1,6 +1,9 @@
+import { encodeLink, shortScenario, withSettings } from '@lockstep/sim'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { labNamed } from '../../src/areas.ts'
 import { findChromium, Playground } from './browser.ts'
+import { serveStatic } from './static-host.ts'
 
 const verdict = (page: Page, is: string) =>
   page.locator(`[data-testid=verdict-line][data-verdict=${is}]`)
@@ -12,11 +15,11 @@ async function choose(page: Page, choice: string): Promise<void> {
   await chosen(page, choice).waitFor()
 }
 
-describe.skipIf(!findChromium())('the shop', () => {
+describe.skipIf(!findChromium())('the shop, on a static host,', () => {
   let playground: Playground
 
   beforeAll(async () => {
-    playground = await Playground.start(false)
+    playground = await Playground.on(await serveStatic())
   })
 
   afterAll(() => playground.end())
@@ -37,7 +40,10 @@ describe.skipIf(!findChromium())('the shop', () => {
   })
 
   test('has a table whose cells open their runs, and shows its code', async () => {
-    const { page, errors } = await playground.open('?view=experiment&lab=shop')
+    const shop = labNamed('shop')
+    const plain = { ids: 'uuid', stock: 'conditional', lock: 'none', tx: 'none' }
+    const link = encodeLink(withSettings(shop, shortScenario(shop), plain))
+    const { page, errors } = await playground.open(`?view=experiment#${link}`)
     await page.getByTestId('view-code').click()
     await page.getByTestId('code').getByText('class').first().waitFor()
     await page.getByTestId('view-designs').click()
@@ -47,7 +53,7 @@ describe.skipIf(!findChromium())('the shop', () => {
     await page.getByRole('button', { name: 'Cancel' }).click()
     await page.locator('[data-testid=designs][data-state=cancelled]').waitFor()
     expect(await page.getByTestId('designs').innerText()).not.toContain('before your last change')
-    await chosen(page, 'lock=none').waitFor()
+    await chosen(page, 'stock=read-then-write').waitFor()
     await chosen(page, 'failure=pause').waitFor()
     expect(errors).toEqual([])
     await page.close()

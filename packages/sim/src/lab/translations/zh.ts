@@ -57,7 +57,7 @@ export const commonTranslationsZh: Sentences = {
   'scenario.conflict': '{fallback}（{why}）',
   'scenario.no-failures': '空（这个实验室没有预设故障）',
   'scenario.failure-applies': '在这个方案中有作用对象的故障',
-  'scenario.has-designs': '有可选组件和预设故障的实验室',
+  'scenario.has-designs': '有可选部件和预设故障的实验室',
   'scenario.combinations': '最多 {n} 种组合',
   'scenario.number': '数字',
   'scenario.count': '不小于 1 的整数',
