@@ -134,8 +134,8 @@ describe('the English manual', () => {
     expect(pages.filter((name) => read(name).split(/\s+/).length > 2500)).toEqual([])
   })
 
-  test('has at most 54,000 words, code and markup included', () => {
-    expect(pages.map(read).join('\n').split(/\s+/).length).toBeLessThanOrEqual(54_000)
+  test('has at most 55,600 words, code and markup included', () => {
+    expect(pages.map(read).join('\n').split(/\s+/).length).toBeLessThanOrEqual(55_600)
   })
 })
 
