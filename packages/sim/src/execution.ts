@@ -14,9 +14,9 @@ import { CatchUp } from './catch-up.ts'
 import { microseconds } from './clock.ts'
 import { Clients, type LoadRecord } from './clients.ts'
 import { Faults } from './faults/faults.ts'
+import { labHooks } from './faults/lab-hooks.ts'
 import type { InjectedFault } from './faults/log.ts'
 import { HistoryLog } from './history.ts'
-import { labFor } from './lab/lab-for.ts'
 import type { Invariants, Lab } from './lab/lab.ts'
 import { noInvariants } from './lab/no-invariants.ts'
 import type { Server } from './lab/participant.ts'
@@ -331,28 +331,16 @@ export class Execution<Config, Op, Value> {
   }
 
   #createFaults(sites: Sites | undefined): Faults {
-    const world = this.#world
-    const { scenario } = this
-    const lab = labFor(this.#lab, scenario)
-    return new Faults(world, {
+    const nodes = (): readonly NodeId[] => this.#clients.nodes
+    return new Faults(this.#world, {
+      ...labHooks(this.#lab, this.scenario, {
+        world: this.#world,
+        invariants: this.#invariants,
+        nodes,
+      }),
       ...(sites && { sites }),
       changeMembers: (change, id) => this.#members()?.change(change, id),
-      briefRoles: lab.briefRoles,
-      roleOf: (role) =>
-        lab.role(
-          role,
-          viewsOf(world, lab.briefRoles?.includes(role) ? this.#clients.nodes : undefined),
-        ),
-      forged: (name, from, to) =>
-        lab.strangers?.find((one) => one.name === name)?.message(from, to),
       foreign: this.#foreignDisks,
-      areSpare: (disks, fault) => {
-        if (this.#invariants.survives?.(fault) === false) return false
-        const down = this.#clients.nodes.filter((id) => !world.processes.has(id))
-        const losable = lab.losableDisks?.(scenario)
-        if (losable !== undefined && [...disks].some((id) => !losable.includes(id))) return false
-        return lab.areSpare?.(disks, viewsOf(world), down, scenario) ?? true
-      },
     })
   }
 
@@ -494,9 +482,4 @@ function isForcedLoss(fault: TimedFault): boolean {
 
 function isForeignDisk(fault: TimedFault): boolean {
   return fault.do === 'swap-disk' && fault.from === undefined
-}
-
-function viewsOf({ processes }: SimWorld, only?: readonly NodeId[]): ReadonlyMap<NodeId, unknown> {
-  const asked = [...processes].filter(([id]) => only?.includes(id) ?? true)
-  return new Map(asked.map(([id, process]) => [id, process.view()]))
 }

@@ -30,7 +30,7 @@ export interface FaultHooks {
   /** Finds the participant that has a role now; `undefined` when none has. */
   readonly roleOf: (role: string) => NodeId | undefined
   /** The roles for whose holder a fault waits. */
-  readonly briefRoles?: readonly string[] | undefined
+  readonly briefRoles?: readonly string[]
   readonly sites?: Sites
   /** The forged message of the named outsider, if the lab defines one. */
   readonly forged?: (stranger: string, from: NodeId, to: NodeId) => Message | undefined
