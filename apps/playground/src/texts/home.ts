@@ -32,7 +32,7 @@ export const home = {
   experiment: {
     title: 'Experiment',
     text: 'Build a system, inject faults, and read its charts and its verdict.',
-    shop: 'Flash sale: IDs, locks and transactions together',
+    shop: 'The shop: IDs, locks and transactions',
     create: 'New experiment',
     live: 'Start a live cluster',
   },

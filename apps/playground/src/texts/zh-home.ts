@@ -32,7 +32,7 @@ export const homeZh: typeof home = {
   },
   learn: {
     title: '学课程',
-    text: (lessons) => `${lessons} 节课，从设计原则到秒杀系统，附 Java 代码和面试题。`,
+    text: (lessons) => `${lessons} 课，从设计原则到秒杀，附 Java 代码和面试题。`,
     review: (missed) => `复习 ${missed} 道错题`,
   },
   write: {

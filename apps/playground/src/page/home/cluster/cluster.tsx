@@ -36,7 +36,9 @@ export function Cluster(props: { isIdle: boolean }): JSX.Element {
   const links = (): string => {
     const up = members.filter((id) => nodeOf(id)?.role !== 'down')
     const callers = up.filter((id) => ['leader', 'candidate'].includes(nodeOf(id)?.role ?? ''))
-    return callers.flatMap((from) => up.map((to) => `M${placeOf(from)}L${placeOf(to)}`)).join('')
+    return callers
+      .flatMap((from) => up.map((to) => `M${placeOf(from).join()}L${placeOf(to).join()}`))
+      .join('')
   }
   let ring!: HTMLDivElement
   onMount(() => {
