@@ -19,7 +19,7 @@ export interface FilledTable {
 }
 
 /** What the user has asked the table to compare. */
-export interface SurveyOptions {
+interface SurveyOptions {
   readonly parts: readonly string[]
   readonly seeds: number
 }
