@@ -1,5 +1,5 @@
 import { type Fault, Refusal } from '@lockstep/process'
-import { consoleWords, type Lab, plainWord } from '@lockstep/sim'
+import { consoleWords, type Lab, labFor, plainWord } from '@lockstep/sim'
 import {
   type Administrator,
   type Cluster,
@@ -177,9 +177,10 @@ export class ClusterConsole {
   /** Resolves the roles among the arguments to node ids. */
   async #namesOf(words: readonly string[]): Promise<readonly string[]> {
     const { cluster, lab } = this.#options
+    const { roles } = labFor(lab, cluster.scenario)
     return Promise.all(
       words.map(async (word) => {
-        if (!lab.roles.includes(word)) return word
+        if (!roles.includes(word)) return word
         const holder = await holderOf(cluster, lab, word)
         if (holder === undefined) throw new Refusal('no-holder', `Nobody is ${word} now.`)
         return holder

@@ -35,11 +35,11 @@ export class OrderSteps {
     this.#parts = parts
   }
 
-  async nextId(_: Purchase): Promise<string> {
+  async nextId(_purchase: Purchase): Promise<string> {
     return String(await this.#parts.ids.next())
   }
 
-  async lockItem(_: Purchase): Promise<ItemLock> {
+  async lockItem(_purchase: Purchase): Promise<ItemLock> {
     if (this.#parts.lock === undefined) return { release: () => Promise.resolve() }
     const { locks, options, isFenced } = this.#parts.lock
     const lock = await locks.acquire('item', options)

@@ -73,6 +73,7 @@ export const shopLab: Lab<ShopConfig, ShopOp, ShopValue> = composeLab({
   console: { examples: consoleExamples, parse: parseOperation },
   views: {
     legend,
+    clientsTitle: { say: 'group-buyers' },
     glyph,
     summary,
     portrait,

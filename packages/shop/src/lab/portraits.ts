@@ -1,15 +1,6 @@
 import { tokenNumber } from '@lockstep/lock/lab'
 import type { Fact, NodeId } from '@lockstep/process'
-import type {
-  Box,
-  BoxRow,
-  Label,
-  Legend,
-  Portrait,
-  ResolvedScenario,
-  Span,
-  Summary,
-} from '@lockstep/sim'
+import type { Box, BoxRow, Label, Legend, Portrait, Span, Summary } from '@lockstep/sim'
 import type { ActiveOrder } from './activity.ts'
 import { type DatabaseView, tableNames } from './database.ts'
 import { english } from './english.ts'
@@ -36,7 +27,7 @@ function colourOf(id: NodeId): number {
   return Number(id.slice(1))
 }
 
-export function name(id: NodeId, _: ResolvedScenario): Label | undefined {
+export function name(id: NodeId): Label | undefined {
   if (/^o\d+$/.test(id)) return { say: 'service-name', n: id.slice(1) }
   return tableNames.some((table) => table === id) ? { say: `table-${id}` } : undefined
 }
@@ -151,6 +142,6 @@ function totalsOf({
 }
 
 /** The end of an id, which tells it from its neighbours. */
-export function shortId(id: string): string {
+function shortId(id: string): string {
   return id.length > 9 ? `…${id.slice(-8)}` : id
 }

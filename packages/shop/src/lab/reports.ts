@@ -1,5 +1,5 @@
 import { tokenNumber } from '@lockstep/lock/lab'
-import type { Fact, TraceEvent } from '@lockstep/process'
+import { type Fact, type TraceEvent, unreachable } from '@lockstep/process'
 import { commonReport, type RequestSpan } from '@lockstep/sim'
 import type { EndedStep } from './activity.ts'
 import { writeMarks } from './database.ts'
@@ -88,9 +88,13 @@ function partOf({ stage, design }: EndedStep): Pick<RequestSpan, 'group' | 'less
       return { group: 'account', lesson: onTx }
     case 'record':
       return { group: 'orders', lesson: onTx }
-    default:
-      return stage === 'commit' && log === 'raft'
+    case 'commit':
+      return log === 'raft'
         ? { group: 'raft', lesson: lessonOn('log in raft') }
         : { group: 'service', lesson: onTx }
+    case 'rollback':
+      return { group: 'service', lesson: onTx }
+    default:
+      return unreachable(stage)
   }
 }

@@ -16,7 +16,7 @@ export const survivesCrashes = ({ stock, fence, tx }: Design) =>
 
 export const isSafe = (design: Design) => survivesCrashes(design) && design.log === 'raft'
 
-export function pairsOf(design: Design): string[] {
+function pairsOf(design: Design): string[] {
   const settings = Object.entries(design).map(([part, value]) => `${part}=${value}`)
   return settings.flatMap((one, index) =>
     settings.slice(index + 1).map((other) => `${one} ${other}`),

@@ -7,7 +7,7 @@ import { covering, designs, isSafe, survivesCrashes } from '../lab/designs.ts'
 const isLong = process.env['LOCKSTEP_LONG'] === '1'
 
 const swarmOf = (config: object, runs: number, firstSeed = 0) =>
-  swarm(shopLab, { ...shopLab.scenario, config } as typeof shopLab.scenario, { firstSeed, runs })
+  swarm(shopLab, { ...shopLab.scenario, config }, { firstSeed, runs })
 
 const titled = (all: readonly Design[]) =>
   all.map((design, index) => ({ design, index, title: Object.values(design).join(' ') }))

@@ -252,7 +252,8 @@ function candidatesOf(model: Model, editor: Editor): Candidates {
   const participants = editor.form()?.participants ?? []
   const ids = (is: string): string[] =>
     participants.flatMap((one) => (one.is === is ? [one.id] : []))
-  const roles = (labOf(model)?.roles ?? []).map((role) => `@${role}`)
+  const named = model.run()?.header.system?.roles ?? labOf(model)?.roles ?? []
+  const roles = named.map((role) => `@${role}`)
   const sites = Object.keys(editor.scenario()?.sites ?? {}).map(siteTarget)
   return {
     targets: [...roles, ...ids('service'), ...ids('node'), ...sites, ...ids('client')],

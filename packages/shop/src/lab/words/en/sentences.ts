@@ -4,6 +4,7 @@ export const sentences: Sentences = {
   'table-stock': 'Stock',
   'table-account': 'Accounts',
   'table-orders': 'Orders',
+  'group-buyers': 'Buyers',
   'group-service': 'Order service',
   'group-ids': 'ID database',
   'group-raft': 'etcd (Raft)',

@@ -4,6 +4,7 @@ export const sentences: Sentences = {
   'table-stock': '库存库',
   'table-account': '账户库',
   'table-orders': '订单库',
+  'group-buyers': '买家',
   'group-service': '订单服务',
   'group-ids': '发号数据库',
   'group-raft': 'etcd（Raft）',
