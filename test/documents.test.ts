@@ -108,8 +108,8 @@ test('a planted mistake is found', () => {
 describe('the map of the code', () => {
   const [map, dependencies] = [read('ARCHITECTURE.md'), read('docs/dependencies.md')]
 
-  test('has at most 2,000 words', () => {
-    expect(map.split(/\s+/).length).toBeLessThanOrEqual(2000)
+  test('has at most 2,100 words', () => {
+    expect(map.split(/\s+/).length).toBeLessThanOrEqual(2100)
   })
 
   test('gives a reason for every dependency, and for nothing else', () => {

@@ -1,5 +1,5 @@
 import type { TimedFault, Verdict } from '@lockstep/process'
-import { designIn } from './design/parts.ts'
+import { designIn } from './experiment/parts.ts'
 import type { ExecutionOptions } from './execution.ts'
 import type { Lab } from './lab/lab.ts'
 import { run } from './run.ts'

@@ -1,5 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
-import { refuseConflict, resolveConflicts } from './design/conflicts.ts'
+import { refuseConflict, resolveConflicts } from './experiment/conflicts.ts'
 import { Draws } from './draws.ts'
 import { labFor } from './lab/lab-for.ts'
 import type { Draw, GeneratedSettings, Lab } from './lab/lab.ts'

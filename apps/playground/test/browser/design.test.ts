@@ -1,4 +1,4 @@
-import { encodeLink, shortScenario, withSettings } from '@lockstep/sim'
+import { encodeLink, run, shortScenario, withFailure, withSettings } from '@lockstep/sim'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { labNamed } from '../../src/areas.ts'
@@ -24,10 +24,9 @@ describe.skipIf(!findChromium())('the shop, on a static host,', () => {
 
   afterAll(() => playground.end())
 
-  test('oversells after four clicks, and holds under the same fault after one more', async () => {
+  test('oversells after three clicks, and holds under the same fault after one more', async () => {
     const { page, errors } = await playground.open('')
-    await page.getByTestId('new-experiment').click()
-    await page.getByRole('link', { name: 'The shop', exact: true }).last().click()
+    await page.getByTestId('way-shop').click()
     await choose(page, 'failure=pause')
     await choose(page, 'lock=none')
     expect(await page.getByTestId('adjustments').innerText()).toContain('Fencing token')
@@ -35,6 +34,16 @@ describe.skipIf(!findChromium())('the shop, on a static host,', () => {
     await choose(page, 'stock=conditional')
     await verdict(page, 'holds').waitFor()
     await chosen(page, 'failure=pause').waitFor()
+    expect(errors).toEqual([])
+    await page.close()
+  })
+
+  test('runs every package under a fault to the very trace that Node has', async () => {
+    const shop = labNamed('shop')
+    const scenario = withFailure(shop, shortScenario(shop), 'leader')
+    const { page, errors } = await playground.open(`?view=workbench#${encodeLink(scenario)}`)
+    const { traceHash } = await run(shop, scenario)
+    await page.getByTestId('trace-hash').filter({ hasText: traceHash }).waitFor()
     expect(errors).toEqual([])
     await page.close()
   })

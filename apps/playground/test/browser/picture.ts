@@ -15,6 +15,12 @@ try {
     const { page } = await playground.open(`?lang=${lang}`)
     await page.locator('.hero-node[data-is="leader"]').waitFor()
     await page.screenshot({ path: join(docs, `map${ending}`) })
+    await page.getByTestId('way-shop').click()
+    await page.locator('[data-choice="fence=false"]').click()
+    await page.locator('[data-choice="failure=pause"]').click()
+    await page.locator('[data-testid=verdict-line][data-verdict=violated]').waitFor()
+    await page.getByTestId('system').waitFor()
+    await page.screenshot({ path: join(docs, `shop${ending}`) })
     await showStep(page, { lang, experiment: 'lock-pause', step: '7' })
     await page.screenshot({ path: join(docs, `playground${ending}`) })
   }

@@ -12,8 +12,7 @@
  *
  * When not to use it: for two states, use a boolean. For states within states, use `behavioral/nested-state`.
  *
- * Lockstep has the idea in `packages/raft/src/core/raft.ts`: the roles of a node and the transitions between
- * them.
+ * Lockstep uses it in `packages/shop/src/order.ts`, for the life of an order.
  */
 import { isAbsent, isAllowing } from '../callback-results.ts'
 

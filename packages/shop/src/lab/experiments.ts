@@ -1,7 +1,7 @@
 /** Six lessons. Each repairs the design of the one before, and has a knob for the repair. */
 import type { TimedFault } from '@lockstep/process'
 import { evenly, type Experiment, finalReaderId, type Scenario } from '@lockstep/sim'
-import type { ShopOp } from './buyers.ts'
+import type { ShopOp } from './work.ts'
 import type { ShopConfig } from './design.ts'
 
 type Lesson = Experiment<ShopConfig, ShopOp>
@@ -109,8 +109,8 @@ const locked: Lesson = {
 const pause: readonly TimedFault[] = [{ do: 'pause', node: 'o1', at: 300, for: 1_200 }]
 /** The master grants the lock, and dies before its replica has heard of it. */
 const failover: readonly TimedFault[] = [
-  { do: 'cut', from: 'redis', to: 'replica', at: 100 },
-  { do: 'crash', node: 'redis', at: 200 },
+  { do: 'cut', from: 'm1', to: 'm2', at: 100 },
+  { do: 'crash', node: 'm1', at: 200 },
 ]
 const slowSale = { lock: 'sentinel', workMs: 600 } as const
 
@@ -202,7 +202,7 @@ const transaction: Lesson = {
   minutes: 4,
   code: 'packages/shop/src/checkout.ts#plainCheckout',
   after: ['shop-fence', 'tx-two-phase-commit'],
-  scenario: sale(conditional, [100], [{ do: 'crash', node: '@payer', at: 100, for: 300 }], 1_000),
+  scenario: sale(conditional, [100], [{ do: 'crash', node: '@payer', at: 100, for: 300 }], 3_200),
   expect: { is: 'violated', by: 'money conserved' },
   knobs: [{ id: 'tx', path: 'config.tx', values: ['none', 'xa', 'at', 'tcc', 'saga'] }],
   steps: [

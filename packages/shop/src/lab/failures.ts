@@ -2,7 +2,7 @@
 import type { Milliseconds, TimedFault } from '@lockstep/process'
 import type { Failure, FaultProfile, Scenario } from '@lockstep/sim'
 import { defaultFaultWeights } from '@lockstep/sim/internal'
-import type { ShopOp } from './buyers.ts'
+import type { ShopOp } from './work.ts'
 import { tableNames } from './database.ts'
 import { hasCoordinator, type ShopConfig } from './design.ts'
 import { raftIds, redisLayoutOf, usesOfRaft, zookeeperIds } from './servers.ts'

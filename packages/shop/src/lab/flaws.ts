@@ -1,8 +1,9 @@
-import type { NodeId } from '@lockstep/process'
-import type { Flaw } from '@lockstep/sim'
+import { type NodeId, worded } from '@lockstep/process'
+import { type Flaw, ScenarioError } from '@lockstep/sim'
 import { type FenceRules, soundFence } from './database.ts'
+import { type Design, hasCoordinator } from './design.ts'
 import { type ServiceRules, soundService } from './order-node.ts'
-import { raftIds, zookeeperIds } from './servers.ts'
+import { raftIds, usesOfRaft, zookeeperIds } from './servers.ts'
 
 /** The replaceable rules of the shop, and the flaws of its ensembles. */
 export interface ShopRules {
@@ -15,6 +16,8 @@ export interface ShopRules {
 }
 
 interface ShopFlaw extends Flaw {
+  /** Whether a design has the part that it breaks. By default all have. */
+  fits?(design: Design): boolean
   readonly service?: Partial<ServiceRules>
   readonly fence?: FenceRules
   readonly onSilence?: 'fail'
@@ -71,6 +74,7 @@ export const flaws: readonly ShopFlaw[] = [
   {
     name: 'commit-before-log',
     text: 'The coordinator sends COMMIT before its decision is on disk.',
+    fits: ({ tx, log }) => hasCoordinator(tx) && log === 'disk',
     service: { whenToCommit: 'now' },
     where: {
       config: { ...plain, tx: 'tcc' },
@@ -88,12 +92,14 @@ export const flaws: readonly ShopFlaw[] = [
   {
     name: 'recovery-under-another-name',
     text: 'The coordinator has another name after each restart, and does not find its prepared branches.',
+    fits: ({ tx }) => hasCoordinator(tx),
     service: { nameOf: (node, incarnation) => `${node}-${incarnation}` },
     where: { config: { ...plain, tx: 'xa' } },
   },
   {
     name: 'compensation-keeps-token',
     text: 'A compensation returns an item without revoking the token of an order that has read the count.',
+    fits: ({ fence, tx }) => fence && (tx === 'tcc' || tx === 'saga'),
     fence: { revokes: false },
     where: {
       config: {
@@ -110,16 +116,26 @@ export const flaws: readonly ShopFlaw[] = [
   {
     name: 'zookeeper-acks-from-memory',
     text: 'ZooKeeper’s servers acknowledge a proposal before it is on disk, so a power failure loses a lock.',
+    fits: ({ lock }) => lock === 'zookeeper',
     zab: 'ack-from-memory',
     where: powerFailure('zookeeper', zookeeperIds),
   },
   {
     name: 'raft-acks-before-sync',
     text: 'Raft’s followers acknowledge an entry before it is on disk, so a power failure loses a lock.',
+    fits: (design) => usesOfRaft(design).length > 0,
     raft: 'ack-before-sync',
     where: powerFailure('etcd', raftIds),
   },
 ]
+
+/** @throws {ScenarioError} for a flaw that would change nothing in a design. */
+export function checkFlaws(names: readonly string[], design: Design): void {
+  const idle = flaws.find((flaw) => names.includes(flaw.name) && flaw.fits?.(design) === false)
+  if (idle === undefined) return
+  const expected = worded('scenario.flaw-fits', 'a flaw of a part that this design has')
+  throw new ScenarioError('flaws', expected, idle.name)
+}
 
 export function rulesWith(names: readonly string[]): ShopRules {
   const active = flaws.filter(({ name }) => names.includes(name))

@@ -1,5 +1,5 @@
 import type { Form, SettingDeclaration } from '@lockstep/sim'
-import type { ShopOp, ShopValue } from './buyers.ts'
+import type { ShopOp, ShopValue } from './work.ts'
 import { conflictIn, type ShopConfig } from './design.ts'
 import { failures } from './failures.ts'
 

@@ -21,6 +21,7 @@ function statements(amount: number): string {
   return amount === -1 ? 'ask-decrement' : 'ask-debit'
 }
 
+const routine = (say: string) => (): Glyph => quietGlyph('dot', { say })
 const done = (): Glyph => glyphOf('square', 'OK')
 const decision = (label: string) => (): Glyph => glyphOf('diamond', label)
 
@@ -31,6 +32,13 @@ const glyphs = new Map<string, (fields: Fields) => Glyph>([
     ({ answer }) =>
       glyphOf('chevron', { say: `short-${answer.is === 'refused' ? answer.reason : answer.is}` }),
   ],
+  ['Connect', routine('ask-connect')],
+  ['Connected', routine('short-connected')],
+  ['FindPrepared', routine('ask-scan')],
+  ['Found', routine('short-scanned')],
+  ['Audit', routine('ask-audit')],
+  ['Contents', routine('short-audited')],
+  ['Workload', routine('short-audited')],
   ['Read', () => glyphOf('square', 'SELECT')],
   ['Statement', ({ balance }) => glyphOf('square', `${balance}`)],
   ['Change', statement],
@@ -57,7 +65,5 @@ const glyphs = new Map<string, (fields: Fields) => Glyph>([
 
 /** How a message of a buyer or to a database is drawn. Connections, recovery scans and audits are routine. */
 export function glyph(message: Message): Glyph {
-  return (
-    glyphs.get(message.type)?.(message as Message & Fields) ?? quietGlyph('dot', { say: 'routine' })
-  )
+  return glyphs.get(message.type)?.(message as Message & Fields) ?? quietGlyph('dot', message.type)
 }

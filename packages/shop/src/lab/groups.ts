@@ -5,10 +5,10 @@ import type { Context } from '@lockstep/process'
 import { raftGroup } from '@lockstep/raft/lab'
 import type { Group, ResolvedScenario } from '@lockstep/sim'
 import { treeGroup } from '@lockstep/zab/tree-lab'
-import type { ShopOp } from './buyers.ts'
+import type { ShopOp } from './work.ts'
 import { Database, tableNames } from './database.ts'
 import type { ShopConfig } from './design.ts'
-import { rulesWith, type ShopRules } from './flaws.ts'
+import { checkFlaws, rulesWith, type ShopRules } from './flaws.ts'
 import { lessonOn } from './lessons-on.ts'
 import { OrderNode } from './order-node.ts'
 import {
@@ -27,6 +27,7 @@ export function groups({
   config,
   flaws,
 }: ResolvedScenario<ShopConfig, ShopOp>): readonly Group[] {
+  checkFlaws(flaws, config)
   const rules = rulesWith(flaws)
   const nodes = orderIds(count)
   const tables = tableNames.map(

@@ -12,7 +12,7 @@ import {
   reportOperation,
   type ShopOp,
   type ShopValue,
-} from './buyers.ts'
+} from './work.ts'
 import { configSchema, type ShopConfig, shopConfig } from './design.ts'
 import { english } from './english.ts'
 import { experiments } from './experiments.ts'
@@ -21,10 +21,10 @@ import { flaws } from './flaws.ts'
 import { form } from './form.ts'
 import { glyph } from './glyphs.ts'
 import { groups } from './groups.ts'
-import { legend, name, portrait, summary } from './portraits.ts'
+import { legend, name, portrait, summary } from './views.ts'
 import { marks, report, requestSpan } from './reports.ts'
 import { role, roles } from './roles.ts'
-import { judges, somebodyServed } from './rules.ts'
+import { judges, somebodyServed } from './judges.ts'
 import { orderIds } from './servers.ts'
 import { settings } from './settings.ts'
 import { words } from './words.ts'

@@ -1,7 +1,7 @@
 import type { History } from '@lockstep/process'
 import { partitionPoint } from '@lockstep/sim/internal'
 import type { Audit } from './audit.ts'
-import type { Bought, ShopOp, ShopValue } from './buyers.ts'
+import type { Bought, ShopOp, ShopValue } from './work.ts'
 
 /** One buyer's request. The indexes are places in the history. */
 export interface Attempt {

@@ -31,7 +31,6 @@ export function usesOfRaft({ ids, lock, log }: Design): readonly ('lock' | 'work
 /** The Redis servers of a design's lock, if it has any. */
 export function redisLayoutOf({ lock }: Design): RedisLayout | undefined {
   if (lock === 'redis') return { topology: 'single', server: 'redis' }
-  if (lock === 'sentinel')
-    return { topology: 'sentinel', servers: ['redis', 'replica'], sentinel: 'sentinel' }
+  if (lock === 'sentinel') return { topology: 'sentinel', servers: ['m1', 'm2'], sentinel: 's1' }
   return lock === 'redlock' ? { topology: 'redlock', masters: numbered('m', 3) } : undefined
 }

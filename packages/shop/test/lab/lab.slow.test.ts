@@ -2,7 +2,7 @@ import { blankScenario, run, swarm, swarmScenario } from '@lockstep/sim'
 import { describe, expect, test } from 'vitest'
 import { casesOf } from '../../../../test/flaws/cases.ts'
 import { shopLab } from '../../src/lab/lab.ts'
-import { judges } from '../../src/lab/rules.ts'
+import { judges } from '../../src/lab/judges.ts'
 
 describe('the lab of the shop', () => {
   // The lessons and the flaws reach the rare marks.

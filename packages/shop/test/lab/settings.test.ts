@@ -1,5 +1,5 @@
 import { fc, test } from '@fast-check/vitest'
-import { blankScenario, writeOut } from '@lockstep/sim'
+import { blankScenario, execute, writeOut } from '@lockstep/sim'
 import { describe, expect } from 'vitest'
 import { conflictIn } from '../../src/lab/design.ts'
 import { shopLab } from '../../src/lab/lab.ts'
@@ -26,6 +26,14 @@ describe("a swarm's design", () => {
   test.prop([anyDesign, draws])('that is given whole meets every fault', (design, stream) => {
     expect(drawDesign(() => stream.next().value, design).losesDisks).toBe(true)
   })
+})
+
+test('a flaw of a part that the design lacks is refused', () => {
+  const flawed = { ...blankScenario(shopLab), flaws: ['zookeeper-acks-from-memory'] }
+  expect(() => execute(shopLab, { ...flawed, config: { lock: 'redis' } })).toThrow(
+    expect.objectContaining({ path: 'flaws' }),
+  )
+  expect(() => execute(shopLab, flawed)).not.toThrow()
 })
 
 test.prop([anyDesign])('only the servers that a design needs are started', (config) => {

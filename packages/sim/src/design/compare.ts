@@ -4,7 +4,7 @@ import { operationFigures, samplesOf } from '../figures/samples.ts'
 import type { Lab } from '../lab/lab.ts'
 import { run } from '../run.ts'
 import type { Scenario } from '../scenario.ts'
-import { failureNamed, faultsOf } from './failures.ts'
+import { failureNamed, faultsOf } from '../experiment/failures.ts'
 import { type DesignPlanOptions, planDesigns } from './plan.ts'
 import {
   type DesignPlan,

@@ -3,7 +3,7 @@ import { withoutAbsentees } from '../experiment/placement.ts'
 import type { Lab } from '../lab/lab.ts'
 import type { Scenario } from '../scenario.ts'
 import { writeOut } from '../write-out.ts'
-import { designIn } from './parts.ts'
+import { designIn } from '../experiment/parts.ts'
 
 /**
  * The short run with which a lab's designs are searched and compared: its new experiment, changed by `form.short`.

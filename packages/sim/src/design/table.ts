@@ -2,7 +2,7 @@
 import type { Milliseconds, Verdict } from '@lockstep/process'
 import { type OperationFigures, percentile } from '../figures/samples.ts'
 import type { Scenario } from '../scenario.ts'
-import type { Design } from './parts.ts'
+import type { Design } from '../experiment/parts.ts'
 
 /** The bounds of a table, and the seeds that it takes by default. */
 export const designLimits: {

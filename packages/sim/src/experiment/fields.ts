@@ -1,5 +1,5 @@
 /** Every setting of a scenario, with the function that changes it. */
-import { optionsOf } from '../design/parts.ts'
+import { optionsOf } from './parts.ts'
 import type { SettingDeclaration, SettingValue } from '../lab/form.ts'
 import { withField } from '../lab/knob.ts'
 import type { Lab } from '../lab/lab.ts'

@@ -1,6 +1,6 @@
 /** The settings of a scenario by name: for the playground's form, for `--set`, and for varying one of them. */
 import { worded } from '@lockstep/process'
-import { type Adjusted, withFittingFaults, withoutConflicts } from '../design/adjustments.ts'
+import { type Adjusted, withFittingFaults, withoutConflicts } from './adjustments.ts'
 import { checkNames } from '../faults/names.ts'
 import type { SettingValue } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'

@@ -4,7 +4,7 @@ import { useApp } from '../app/context.ts'
 import type { Editor } from '../form/editor.ts'
 import { SearchProgress } from '../panels/search-progress.tsx'
 import { createViolationCursor } from './violation-cursor.ts'
-import { designWords } from './words.ts'
+import { designWords } from '../form/design-words.ts'
 
 /** Searches faults that break the chosen design, and opens that run or says how many held. */
 export function BreakIt(props: { editor: Editor }): JSX.Element {

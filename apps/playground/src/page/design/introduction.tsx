@@ -4,7 +4,7 @@ import { labOf } from '../app/lab.ts'
 import { titleOf } from '../app/scenarios.ts'
 import { noteOf, systemName } from '../form/words.ts'
 import { Link } from '../parts/link.tsx'
-import { designWords } from './words.ts'
+import { designWords } from '../form/design-words.ts'
 
 /** The name of the lab, and what to do with it. */
 export function DesignHead(): JSX.Element {

@@ -6,7 +6,7 @@ import { amount, words } from '../form/words.ts'
 import { texts, translateMessage, translateName } from '../texts.ts'
 import { translateFact } from '../translate-run.ts'
 import { designsMax, type FilledTable, type Survey } from './survey.ts'
-import { choiceLabel, designWords, failureLabel, partLabel } from './words.ts'
+import { choiceLabel, designWords, failureLabel, partLabel } from '../form/design-words.ts'
 
 const seedChoices = [1, 3, 8, 20, 50]
 

@@ -11,7 +11,7 @@ import { texts } from '../texts.ts'
 import { createSurvey } from './survey.ts'
 import { DesignsTab } from './table.tsx'
 import { createViolationCursor } from './violation-cursor.ts'
-import { designWords } from './words.ts'
+import { designWords } from '../form/design-words.ts'
 
 type Tab = PictureKind | 'code' | 'designs'
 

@@ -43,6 +43,7 @@ export const translations: Sentences = {
   'setting.accounts': '账户数',
   'setting.emptyEvery': '每几个账户中有一个余额为零',
   'setting.losesDisks': '随机故障会损毁订单服务的磁盘',
+  'scenario.flaw-fits': '当前设计所含部件的缺陷',
   'conflict.no-lock': '没有锁，也就没有令牌可校验',
   'conflict.conditional': '无论谁持有锁，条件更新都是正确的',
   'conflict.no-tx': '没有事务，也就没有决议可记录',

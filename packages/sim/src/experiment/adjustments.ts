@@ -1,6 +1,6 @@
 /** What else must change when the user changes a design. Each such change is reported. */
 import type { NodeId, TimedFault } from '@lockstep/process'
-import { withOneFinalRead } from '../experiment/edits.ts'
+import { withOneFinalRead } from './edits.ts'
 import { namesIn } from '../faults/targets.ts'
 import type { Conflict } from '../lab/form.ts'
 import { withField } from '../lab/knob.ts'

@@ -1,5 +1,5 @@
-import { configLimits } from '../experiment/schema-limits.ts'
-import type { SettingOption } from '../experiment/setting.ts'
+import { configLimits } from './schema-limits.ts'
+import type { SettingOption } from './setting.ts'
 import type { SettingDeclaration, SettingValue } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
 import { resolveConflicts } from './conflicts.ts'

@@ -17,6 +17,7 @@ import { accountsMax, openingBalance, type ShopConfig } from './design.ts'
 import { english } from './english.ts'
 import { rulesWith } from './flaws.ts'
 import type { Answered, Connected } from './messages.ts'
+import { shortId } from './short-id.ts'
 
 /** A client operation. A buyer has the number of their account, from 1. */
 export type ShopOp = { readonly type: 'buy'; readonly buyer: number } | { readonly type: 'audit' }
@@ -118,6 +119,6 @@ export function reportOperation(op: ShopOp, value?: ShopValue): Fact {
   const request = op.type === 'buy' ? { say: 'op-buy', buyer: op.buyer } : { say: 'op-audit' }
   if (value === undefined) return request
   if (value.type !== 'audited')
-    return withResult(request, { say: `result-${value.type}`, order: value.order })
+    return withResult(request, { say: `result-${value.type}`, order: shortId(value.order) })
   return withResult(request, { say: 'result-audited', n: value.orders.length, left: value.left })
 }

@@ -3,7 +3,7 @@ import type { Fact, History, Verdict } from '@lockstep/process'
 import type { Demand, Judge } from '@lockstep/sim'
 import { price } from '../order.ts'
 import type { Audit } from './audit.ts'
-import type { ShopOp, ShopValue } from './buyers.ts'
+import type { ShopOp, ShopValue } from './work.ts'
 import { verdicts } from './english.ts'
 import { type Attempt, Sale } from './sale.ts'
 

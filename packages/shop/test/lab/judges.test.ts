@@ -2,8 +2,8 @@ import { fc, test } from '@fast-check/vitest'
 import type { HistoryEvent } from '@lockstep/process'
 import { describe, expect } from 'vitest'
 import type { Audit } from '../../src/lab/audit.ts'
-import type { ShopOp, ShopValue } from '../../src/lab/buyers.ts'
-import { judges, somebodyServed } from '../../src/lab/rules.ts'
+import type { ShopOp, ShopValue } from '../../src/lab/work.ts'
+import { judges, somebodyServed } from '../../src/lab/judges.ts'
 
 type Event = HistoryEvent<ShopOp, ShopValue>
 

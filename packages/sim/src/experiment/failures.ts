@@ -3,7 +3,7 @@
  * the ones that the failure gives, so the choice needs no field in a link, and ends when a fault is edited.
  */
 import { worded } from '@lockstep/process'
-import { withOneFinalRead } from '../experiment/edits.ts'
+import { withOneFinalRead } from './edits.ts'
 import type { Failure } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
 import type { Scenario } from '../scenario.ts'

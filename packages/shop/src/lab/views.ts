@@ -5,6 +5,7 @@ import type { ActiveOrder } from './activity.ts'
 import { type DatabaseView, tableNames } from './database.ts'
 import { english } from './english.ts'
 import type { OrderNodeView } from './order-node.ts'
+import { shortId } from './short-id.ts'
 
 type View = OrderNodeView | DatabaseView
 
@@ -28,7 +29,10 @@ function colourOf(id: NodeId): number {
 }
 
 export function name(id: NodeId): Label | undefined {
-  if (/^o\d+$/.test(id)) return { say: 'service-name', n: id.slice(1) }
+  if (/^o\d+$/.test(id)) return { say: 'service-name', id }
+  if (/^m\d$/.test(id)) return `Redis ${id}`
+  if (id === 'redis') return 'Redis'
+  if (id === 's1') return 'Sentinel'
   return tableNames.some((table) => table === id) ? { say: `table-${id}` } : undefined
 }
 
@@ -139,9 +143,4 @@ function totalsOf({
   if (token === null) return [left]
   const note = refused !== null && { note: { say: 'note-refused', token: tokenNumber(refused) } }
   return [left, { name: { say: 'row-token' }, value: `${tokenNumber(token)}`, ...note }]
-}
-
-/** The end of an id, which tells it from its neighbours. */
-function shortId(id: string): string {
-  return id.length > 9 ? `…${id.slice(-8)}` : id
 }

@@ -4,11 +4,11 @@ import type { Adjustment, Setting } from '@lockstep/sim'
 import { faultReport } from '@lockstep/sim/internal'
 import { createUniqueId, For, Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import type { Editor } from '../form/editor.ts'
-import { optionLabel } from '../form/words.ts'
+import type { Editor } from './editor.ts'
+import { optionLabel } from './words.ts'
 import type { Run } from '../run/run.ts'
 import { speakerOf } from '../translate-run.ts'
-import { choiceLabel, designWords, failureLabel, partLabel, reasonText } from './words.ts'
+import { choiceLabel, designWords, failureLabel, partLabel, reasonText } from './design-words.ts'
 
 /** A row of buttons for each part of the design, one for what goes wrong, and what the last change brought with it. */
 export function Choices(props: { editor: Editor }): JSX.Element {
