@@ -14,8 +14,9 @@ export function startWorkload(
   client: ClusterClient,
   record: Recorder,
   nodes: readonly NodeId[],
+  config: object,
 ): void {
-  const { script } = lab.generate({ ...lab.knobs, ...work }, nodes, () => Math.random())
+  const { script } = lab.generate({ ...lab.knobs, ...work }, nodes, () => Math.random(), config)
   const operations = script.map(([, notBefore, op]) => [notBefore, op] as const)
   void client.run(operations, record)
 }

@@ -164,7 +164,7 @@ class LiveRun implements Run {
     this.#userClient = this.#client(personId, access)
     this.#load = this.#client(loadId, access)
     const targets = servers.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
-    startWorkload(lab, this.#load, this.#history.recorder(loadId), targets)
+    startWorkload(lab, this.#load, this.#history.recorder(loadId), targets, cluster.scenario.config)
     if (lab.live?.membership !== undefined) this.#members = this.#membersOf(access)
     this.#ticking = setInterval(() => this.#tick(), flushEveryMs)
   }

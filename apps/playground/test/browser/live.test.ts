@@ -1,3 +1,4 @@
+import { writeOut } from '@lockstep/sim'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { op, WireClient } from '../../../../packages/zab/test/zookeeper/wire-client.ts'
@@ -31,7 +32,8 @@ describe.skipIf(!findChromium())("'Go live' in a lesson", () => {
       lab.experiments.filter(({ scenario }) => scenario.nodes === nodes),
     )
     // The examples of the console name n1, if they name a node.
-    const last = `n${lesson?.scenario.nodes}`
+    const nodes = lab.processes(writeOut(lab, lesson.scenario)).filter(({ is }) => is === 'node')
+    const last = nodes.at(-1)?.id
     const { page, errors } = await playground.open(`?experiment=${lesson?.id}`)
     onTestFinished(() => page.close())
     // On busy cores, processes take long to start.

@@ -140,7 +140,12 @@ type Operations = readonly (readonly [notBefore: Milliseconds, op: unknown])[]
 function operationsOf(lab: Lab): Operations {
   const scenario = liveScenario(lab, { nodes: lab.scenario.nodes, timeoutMs })
   const nodes = serversOf(lab, scenario).flatMap(({ is, id }) => (is === 'node' ? [id] : []))
-  const { script } = lab.generate({ ...lab.knobs, ...work }, nodes, () => Math.random())
+  const { script } = lab.generate(
+    { ...lab.knobs, ...work },
+    nodes,
+    () => Math.random(),
+    scenario.config,
+  )
   return script.map(([, notBefore, op]) => [notBefore, op] as const)
 }
 

@@ -1,7 +1,7 @@
 /** What an order service is doing, for the pictures, the roles and the audit. */
 import type { Lock, Locks } from '@lockstep/lock'
 import type { Context, Milliseconds } from '@lockstep/process'
-import type { Answer, Purchase } from '../order.ts'
+import type { Answer, Purchase, Reason } from '../order.ts'
 import type { ItemLocks } from '../order-steps.ts'
 import type { Step, Trace } from '../shop-context.ts'
 import type { Design, ShopConfig } from './design.ts'
@@ -15,6 +15,10 @@ export interface ActiveOrder {
   readonly stage: Stage
   /** The count that it has read, until it writes. */
   readonly count: number | null
+}
+
+export interface RefusedOrder extends Purchase {
+  readonly reason: Reason
 }
 
 /** The data of the mark `ended a step`. */
@@ -38,6 +42,7 @@ export class Activity {
   readonly #locks = new Set<Lock>()
   #begun = 0
   #placed = 0
+  #refused: RefusedOrder | null = null
 
   constructor(context: Context, config: ShopConfig) {
     this.#context = context
@@ -62,6 +67,11 @@ export class Activity {
     return this.#placed
   }
 
+  /** The order that ended last, if it was refused. */
+  get refused(): RefusedOrder | null {
+    return this.#refused
+  }
+
   async during({ buyer }: Purchase, place: () => Promise<Answer>): Promise<Answer> {
     const tracked: Tracked = { order: { buyer, stage: 'nextId', count: null }, sinceMs: 0 }
     this.#orders.add(tracked)
@@ -69,6 +79,7 @@ export class Activity {
     const answer = await place()
     this.#orders.delete(tracked)
     if (answer.is === 'placed') this.#placed++
+    this.#refused = answer.is === 'refused' ? { buyer, reason: answer.reason } : null
     return answer
   }
 

@@ -20,7 +20,7 @@ import type { Order } from '../order.ts'
 import { OrderService } from '../order-service.ts'
 import type { OrderSteps, Parts } from '../order-steps.ts'
 import { shopContext } from '../shop-context.ts'
-import { type ActiveOrder, Activity } from './activity.ts'
+import { type ActiveOrder, Activity, type RefusedOrder } from './activity.ts'
 import { Connections } from './connections.ts'
 import { logLeaseMs, type ShopConfig } from './design.ts'
 import type { Answered, Buy, Connected, Request, Workload } from './messages.ts'
@@ -101,7 +101,7 @@ export class OrderNode implements Process {
   }
 
   view(): OrderNodeView {
-    const { orders, locks, placed } = this.#activity
+    const { orders, locks, placed, refused } = this.#activity
     return {
       is: 'order service',
       id: this.#context.id,
@@ -109,6 +109,7 @@ export class OrderNode implements Process {
       orders,
       locks: locks.map(({ token, signal }) => ({ token, isLost: signal.aborted })),
       placed,
+      refused,
     }
   }
 
@@ -230,4 +231,5 @@ export interface OrderNodeView {
   readonly locks: readonly { readonly token: number; readonly isLost: boolean }[]
   /** The orders that this incarnation has placed. */
   readonly placed: number
+  readonly refused: RefusedOrder | null
 }

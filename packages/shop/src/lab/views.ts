@@ -61,7 +61,7 @@ export function portrait(any: unknown): Portrait {
   return view.is === 'database' ? databasePortrait(view) : servicePortrait(view)
 }
 
-function servicePortrait({ id, orders, locks }: OrderNodeView): Portrait {
+function servicePortrait({ id, orders, locks, refused }: OrderNodeView): Portrait {
   const colour = colourOf(id)
   const working = orders.filter(({ stage }) => stage !== 'lockItem')
   const waiting = orders.length - working.length
@@ -75,6 +75,9 @@ function servicePortrait({ id, orders, locks }: OrderNodeView): Portrait {
       .slice(0, ordersShownMax)
       .map((order) => ({ name: buyerOf(order), value: doing(order) })),
     ...(waiting > 0 ? [{ name: { say: 'waiting', n: waiting } }] : []),
+    ...(refused === null || orders.length > 0
+      ? []
+      : [{ name: buyerOf(refused), value: { say: `short-${refused.reason}` } }]),
   ]
   const spans: Span[] = [
     ...held.map(({ token, label }) => ({ key: `lock ${token}`, label, colour, exclusive: 'item' })),

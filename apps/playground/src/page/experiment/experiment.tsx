@@ -10,6 +10,7 @@ import { BreakIt } from '../design/break-it.tsx'
 import { DesignHead, Stories } from '../design/introduction.tsx'
 import { VerdictLine } from '../design/verdict-line.tsx'
 import { PlayerBar } from '../lesson/player-bar.tsx'
+import { LiveSwitch } from '../panels/live-switch.tsx'
 import { BarActions } from '../panels/bar-actions.tsx'
 import { Notices } from '../panels/notices.tsx'
 import { Brand } from '../parts/brand.tsx'
@@ -95,6 +96,7 @@ function Bar(): JSX.Element {
           <Redo2 size={16} />
         </IconButton>
       </div>
+      <LiveSwitch />
       <BarActions />
     </header>
   )

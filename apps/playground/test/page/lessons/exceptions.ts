@@ -24,5 +24,5 @@ export const illustrated: Readonly<Record<string, Exceptions>> = {
   idgen: {},
   lock: {},
   tx: {},
-  shop: {},
+  shop: { terms: ['AppendEntries'] },
 }

@@ -9,6 +9,7 @@ import {
   type ParticipantInfo,
   participantInfoOf,
 } from '../../../src/page/pictures/participant-info.ts'
+import { isEnsemble, membersOf } from '../../../src/page/pictures/system/parts.ts'
 import { speakerOf } from '../../../src/page/translate-run.ts'
 
 /** The picture area in a 1440 by 900 window, and the boxes' share of it beside lanes. */
@@ -19,6 +20,14 @@ const named = ({ name, notes }: ParticipantInfo) => [name, ...notes]
 /** All visible text in a group of pictures. */
 export function seenIn(input: PictureInput, kinds: readonly PictureKind[]): readonly string[] {
   const readers: Record<PictureKind, (isMain: boolean) => readonly (string | undefined)[]> = {
+    system: () =>
+      (input.run.header.system?.groups ?? []).flatMap((group) => [
+        ...[group.title, group.note].map((label) => label && speakerOf(input.run).say(label)),
+        ...(isEnsemble(input.run, group) ? [] : membersOf(input, group)).flatMap(
+          ({ rows, note }) =>
+            rows.length === 0 ? [note] : rows.flatMap(({ name, value }) => [name, value]),
+        ),
+      ]),
     ring: () => {
       const { run, moment } = input
       const labels: string[] = []
