@@ -1,11 +1,28 @@
 import { unreachable } from '@lockstep/process'
-import { type Adjustment, Speaker } from '@lockstep/sim'
-import { faultReport } from '@lockstep/sim/internal'
+import { type Adjustment, type Lab, Speaker } from '@lockstep/sim'
+import { faultReport, resolveConflicts } from '@lockstep/sim/internal'
 import { printDiagnostic } from './terminal/output.ts'
 
 /** Says on stderr what has changed beside the given settings. */
 export function printAdjustments(adjustments: readonly Adjustment[], prefix = ''): void {
   for (const one of adjustments) printDiagnostic(`lockstep: ${prefix}${sentenceOf(one)}`)
+}
+
+/** The settings, and the fallback of each other one that would conflict with them. Says which those are. */
+export function withFallbacks(
+  lab: Lab,
+  settings: Readonly<Record<string, unknown>>,
+): Readonly<Record<string, unknown>> {
+  const { resolved } = resolveConflicts(
+    lab.form,
+    { ...lab.config, ...settings },
+    Object.keys(settings),
+  )
+  printAdjustments(resolved.map((conflict) => ({ type: 'fallback', ...conflict })))
+  return {
+    ...settings,
+    ...Object.fromEntries(resolved.map(({ setting, fallback }) => [setting, fallback])),
+  }
 }
 
 function sentenceOf(adjustment: Adjustment): string {

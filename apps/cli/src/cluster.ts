@@ -20,6 +20,7 @@ import {
   liveScenario,
   readSecret,
 } from '@lockstep/cluster'
+import { withFallbacks } from './adjustments.ts'
 import { ClusterConsole } from './console.ts'
 import { refuseMisplacedDisk } from './terminal/misplaced-disk.ts'
 import { integerBetween } from './terminal/arguments.ts'
@@ -94,7 +95,10 @@ async function runCluster(
   const { name } = lab
   const { observers, flaw: flaws = [] } = options
   const nodes = options.nodes + (observers ?? 0)
-  const settings = { ...options.set, ...(observers !== undefined && { observers }) }
+  const settings = withFallbacks(lab, {
+    ...options.set,
+    ...(observers !== undefined && { observers }),
+  })
   const scenario = liveScenario(lab, { nodes, flaws, settings })
   const secret = await readSecret(options.secretFile)
   const shutdownSignal = endingSignal()

@@ -26,6 +26,7 @@ import {
   startNodeProcess,
 } from './node-process.ts'
 import { isNodeName, readRoster, type Roster, writeRoster } from './roster.ts'
+import { pinStoredSettings } from './stored-settings.ts'
 import type { Secret } from './secret.ts'
 
 /** Options of `Cluster.start`. */
@@ -137,6 +138,7 @@ export class Cluster {
   static async start(options: ClusterOptions): Promise<Cluster> {
     checkOptions(options, rules)
     const cluster = new Cluster(options, await readRoster(options.directory))
+    await pinStoredSettings(options.directory, options.lab, cluster.scenario.config)
     const started = await Promise.allSettled(cluster.nodes.map((id) => cluster.#start(id)))
     const failed = started.find((result) => result.status === 'rejected')
     if (failed !== undefined) {

@@ -5,6 +5,8 @@ export const price = 30
 
 /** A buyer's request for one item. */
 export interface Purchase {
+  /** Tells it from the buyer's other requests, in traces. */
+  readonly request: string
   readonly buyer: number
 }
 

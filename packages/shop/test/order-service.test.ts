@@ -39,7 +39,11 @@ async function shopWith(failing: string | undefined, error: Error, left = 1) {
         traced.push(`${buyer} ${step}${hasFailed ? ' failed' : ''}`),
   )
   await context.refresh()
-  return { answer: await context.getBean(OrderService).place({ buyer: 3 }), log, traced }
+  return {
+    answer: await context.getBean(OrderService).place({ request: 'first', buyer: 3 }),
+    log,
+    traced,
+  }
 }
 
 describe('the order service', () => {

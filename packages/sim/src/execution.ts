@@ -173,7 +173,8 @@ export class Execution<Config, Op, Value> {
     const endsAtHeal = finalMs === resolved.healMs && reads === 0
     this.#catchUp = new CatchUp(this.#world, endsAtHeal ? noInvariants : this.#invariants)
     this.#finalAt = microseconds(finalMs)
-    this.#until = this.#finalAt + microseconds(resolved.work.timeoutMs * (reads + 2))
+    const graceMs = lab.graceMs?.(resolved.config) ?? 0
+    this.#until = this.#finalAt + microseconds(resolved.work.timeoutMs * (reads + 2) + graceMs)
   }
 
   get steps(): number {

@@ -15,7 +15,7 @@ export function historyCards(
       operations.set(id, event.op)
       const text = views.operation(event.op)
       const label = views.reportOperation?.(event.op)
-      const request = views.requestOf?.(event.op)
+      const request = views.requestOf?.(event.op, client)
       cards.set(id, {
         id,
         client,

@@ -82,6 +82,7 @@ export const experiment = {
     afterLoad: 'after the load, so in no figure: raise the duration',
     stillLasts: 'still lasts',
     skipped: 'skipped: it changes nothing, or its target does not exist',
+    allSkipped: 'No fault found anything to hit',
     more: (n: number) => `Show ${count.format(n)} more`,
     field: (n: number, field: string) => `Fault ${n}: ${field.toLowerCase()}`,
   },

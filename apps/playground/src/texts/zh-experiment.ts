@@ -81,6 +81,7 @@ export const experiment: ExperimentTexts = {
     remove: (fault) => `移除：${fault}`,
     afterLoad: '发生在负载结束之后，不影响任何指标：请延长持续时间',
     stillLasts: '仍在持续',
+    allSkipped: '没有任何故障命中目标',
     skipped: '已跳过：它不改变任何东西，或目标不存在',
     more: (n) => `再显示 ${count.format(n)} 个`,
     field: (n, field) => `故障 ${n}：${field}`,

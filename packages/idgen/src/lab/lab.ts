@@ -162,7 +162,10 @@ export const idLab: Lab<IdLabConfig, IdOp, IdValue> = defineLab({
   console: { examples: consoleExamples, parse: parseOperation },
   views: { reportOperation, legend, glyph, summary, log: logRows, portrait, name: nameOf, report },
   // Live processes share one clock, and real disks stall now and then.
-  live: { config: { leaseTtlMs: 5_000, waitMaxMs: 2_000, markAheadMs: 2_000 } },
+  live: {
+    config: { leaseTtlMs: 5_000, waitMaxMs: 2_000, markAheadMs: 2_000 },
+    storedSettings: ['turnBits', 'workerBits', 'sequenceBits'],
+  },
 })
 
 /** @deprecated Use `idLab.experiments`. */

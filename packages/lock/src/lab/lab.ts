@@ -151,7 +151,7 @@ export const lockLab: Lab<LockLabConfig, LockOp, LockValue> = defineLab({
   console: { examples: consoleExamples, parse: parseOperation },
   views: { legend, glyph, summary, portrait, name: nameOf, report },
   // Real disks stall now and then.
-  live: { config: { ttlMs: 3_000, waitMs: 10_000 } },
+  live: { config: { ttlMs: 3_000, waitMs: 10_000 }, storedSettings: ['store'] },
 })
 
 /** The lab with some rules replaced by your own. */

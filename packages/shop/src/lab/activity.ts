@@ -17,13 +17,14 @@ export interface ActiveOrder {
   readonly count: number | null
 }
 
-export interface RefusedOrder extends Purchase {
+export interface RefusedOrder {
+  readonly buyer: number
   readonly reason: Reason
 }
 
 /** The data of the mark `ended a step`. */
 export interface EndedStep {
-  readonly buyer: number
+  readonly request: string
   readonly stage: Stage
   readonly tookMs: Milliseconds
   readonly isFailed: boolean
@@ -31,6 +32,7 @@ export interface EndedStep {
 }
 
 interface Tracked {
+  readonly request: string
   order: ActiveOrder
   sinceMs: Milliseconds
 }
@@ -72,8 +74,8 @@ export class Activity {
     return this.#refused
   }
 
-  async during({ buyer }: Purchase, place: () => Promise<Answer>): Promise<Answer> {
-    const tracked: Tracked = { order: { buyer, stage: 'nextId', count: null }, sinceMs: 0 }
+  async during({ request, buyer }: Purchase, place: () => Promise<Answer>): Promise<Answer> {
+    const tracked: Tracked = { request, order: { buyer, stage: 'nextId', count: null }, sinceMs: 0 }
     this.#orders.add(tracked)
     this.#begun++
     const answer = await place()
@@ -83,26 +85,28 @@ export class Activity {
     return answer
   }
 
-  read({ buyer }: Purchase, count: number | undefined): void {
-    this.#update(buyer, { count: count ?? null })
+  read({ request }: Purchase, count: number | undefined): void {
+    this.#update(request, { count: count ?? null })
   }
 
   /** Reports each step as a mark. Of the checkout it reports what follows the last step. */
-  readonly trace: Trace = ({ buyer }, step) => {
+  readonly trace: Trace = ({ request }, step) => {
     const beganMs = this.#context.elapsed()
     if (step === 'run') {
       return (isFailed) => {
-        const tracked = this.#find(buyer)
-        if (tracked !== undefined && this.#design.tx !== 'none')
-          this.#report(buyer, isFailed ? 'rollback' : 'commit', tracked.sinceMs, false)
+        const tracked = this.#find(request)
+        // After a timeout the last step may still be running, and its own span covers the time.
+        const isEnding = tracked?.order.stage === 'commit' || tracked?.order.stage === 'rollback'
+        if (isEnding && this.#design.tx !== 'none')
+          this.#report(request, isFailed ? 'rollback' : 'commit', tracked.sinceMs, false)
       }
     }
-    this.#update(buyer, { stage: step })
+    this.#update(request, { stage: step })
     return (isFailed) => {
       if (step !== 'lockItem' || this.#design.lock !== 'none')
-        this.#report(buyer, step, beganMs, isFailed)
-      if (isFailed) this.#update(buyer, { stage: 'rollback', count: null })
-      else this.#update(buyer, step === 'record' ? { stage: 'commit' } : {})
+        this.#report(request, step, beganMs, isFailed)
+      if (isFailed) this.#update(request, { stage: 'rollback', count: null })
+      else this.#update(request, step === 'record' ? { stage: 'commit' } : {})
     }
   }
 
@@ -124,21 +128,21 @@ export class Activity {
     }
   }
 
-  #report(buyer: number, stage: Stage, beganMs: Milliseconds, isFailed: boolean): void {
+  #report(request: string, stage: Stage, beganMs: Milliseconds, isFailed: boolean): void {
     const tookMs = this.#context.elapsed() - beganMs
-    const step: EndedStep = { buyer, stage, tookMs, isFailed, design: this.#design }
+    const step: EndedStep = { request, stage, tookMs, isFailed, design: this.#design }
     this.#context.mark('ended a step', step)
   }
 
   /** A saga that an earlier incarnation began has no entry. */
-  #update(buyer: number, change: Partial<ActiveOrder>): void {
-    const tracked = this.#find(buyer)
+  #update(request: string, change: Partial<ActiveOrder>): void {
+    const tracked = this.#find(request)
     if (tracked === undefined) return
     tracked.order = { ...tracked.order, ...change }
     tracked.sinceMs = this.#context.elapsed()
   }
 
-  #find(buyer: number): Tracked | undefined {
-    return [...this.#orders].find(({ order }) => order.buyer === buyer)
+  #find(request: string): Tracked | undefined {
+    return [...this.#orders].find((one) => one.request === request)
   }
 }

@@ -1,7 +1,7 @@
 import type { Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
 import { finalReaderId } from '@lockstep/sim'
 import { tableNames } from './database.ts'
-import { logLeaseMs, openingBalance, type ShopConfig } from './design.ts'
+import { leaseMs, openingBalance, type ShopConfig } from './design.ts'
 import type { Contents, Workload, Write } from './messages.ts'
 
 /** A branch in a database, an order in a service, or without a buyer the lock that a service holds. */
@@ -28,6 +28,12 @@ export interface Audit {
 const attemptMs: Milliseconds = 300
 const pauseMs: Milliseconds = 50
 
+/** No order stays unfinished for longer in a healthy shop, also if a peer must take it over. */
+export function longestOrderMs(config: ShopConfig): Milliseconds {
+  const { waitMs, timeoutMs, workMs } = config
+  return Math.max(2 * waitMs + 2 * timeoutMs + workMs, 4 * leaseMs(config))
+}
+
 /**
  * Reads the shop until two readings are equal and nothing is unfinished. Then nothing happened in between, and they
  * belong to one moment. `undefined` if there is no such moment in time.
@@ -41,8 +47,7 @@ export async function audit(
   config: ShopConfig,
 ): Promise<Audit | undefined> {
   const isFinal = port.id === finalReaderId
-  const { waitMs, timeoutMs, workMs } = config
-  const longestMs = Math.max(2 * waitMs + 2 * timeoutMs + workMs, 4 * logLeaseMs(config))
+  const longestMs = longestOrderMs(config)
   let changedMs = port.elapsed()
   let before: string | undefined
   let firstSeen = new Map<string, Milliseconds>()

@@ -20,7 +20,7 @@ import {
 import { StoreClient } from '@lockstep/raft'
 import { TreeClient } from '@lockstep/zab'
 import type { Parts } from '../order-steps.ts'
-import type { ShopConfig } from './design.ts'
+import { leaseMs, type ShopConfig } from './design.ts'
 import {
   counterId,
   idDatabaseId,
@@ -32,6 +32,7 @@ import {
 
 const timeouts = { attemptTimeoutMs: 200, timeoutMs: 1_000 }
 const retryMs = 100
+const markAheadMs = 400
 
 /** Repeats something until the servers that it needs are up. */
 export async function untilOpen<Opened>(
@@ -74,7 +75,7 @@ export class Connections {
 
   async ids(): Promise<Parts['ids']> {
     const [clock, randomness, tag] = [this.#port, this.#randomness, 'orders']
-    const { ids, ttlMs, waitMs } = this.#config
+    const { ids, waitMs } = this.#config
     const { segments, floor } = connectIdDatabase(clock, idDatabaseId, { step: segmentSize })
     switch (ids) {
       case 'uuid':
@@ -91,8 +92,8 @@ export class Connections {
       case 'leaf':
         return new SegmentIds({ tag, store: segments, clock, randomness })
       case 'snowflake': {
-        const leases = new RaftWorkerLeases({ raft: this.raft, leaseMs: 5 * ttlMs })
-        const options = { leases, clock, randomness, markAheadMs: ttlMs, waitMaxMs: waitMs }
+        const leases = new RaftWorkerLeases({ raft: this.raft, leaseMs: leaseMs(this.#config) })
+        const options = { leases, clock, randomness, markAheadMs, waitMaxMs: waitMs }
         return await untilOpen(clock, () => LeasedSnowflake.open(options))
       }
       default:

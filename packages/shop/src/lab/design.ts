@@ -25,7 +25,7 @@ export interface ShopConfig extends Design {
   readonly emptyEvery: number
   /** The duration of the risk check, between reading and writing the stock. */
   readonly workMs: Milliseconds
-  /** How long a lock lasts if its holder falls silent. The leases of logs and worker ids are multiples of it. */
+  /** How long a lock lasts if its holder falls silent. */
   readonly ttlMs: Milliseconds
   /** How long an order waits for the lock. */
   readonly waitMs: Milliseconds
@@ -81,9 +81,9 @@ export function openingBalance(buyer: number, { emptyEvery }: ShopConfig): numbe
   return emptyEvery > 0 && buyer % emptyEvery === 0 ? 0 : 100
 }
 
-/** A service keeps its decision log for longer than its lock, so that a short pause ends no transaction. */
-export function logLeaseMs({ ttlMs }: ShopConfig): Milliseconds {
-  return 3 * ttlMs
+/** A service keeps its decision log and its worker id for longer than its lock, so a short pause ends no transaction. */
+export function leaseMs({ ttlMs }: ShopConfig): Milliseconds {
+  return Math.max(1_200, 3 * ttlMs)
 }
 
 /** Whether a coordinator decides the transactions. */

@@ -12,15 +12,22 @@ type Sale = Scenario<ShopConfig, ShopOp> & { readonly config: ShopConfig }
 /** Every kind of fault, on every group. */
 export const randomFaults: FaultProfile = {
   everyMs: 200,
-  kinds: { ...defaultFaultWeights, pause: 3, throttle: 1, 'lose-disk': 2 },
+  kinds: { ...defaultFaultWeights, pause: 6, throttle: 1, 'lose-disk': 2 },
   settings: false,
 }
 
 const outageMs: Milliseconds = 2_000
 
-/** Soon after the sale opens, and elsewhere for each seed. */
-function startOf({ load, seed }: Sale): Milliseconds {
-  return (load?.fromMs ?? 0) + 400 + ((seed * 61) % 300)
+/** While the first third of the items is sold, and elsewhere for each seed. */
+function startOf({ load, seed, config }: Sale): Milliseconds {
+  const {
+    fromMs = 0,
+    clients = 1,
+    thinkMs = 40,
+    perSecond = (1_000 * clients) / thinkMs,
+  } = load ?? {}
+  const thirdMs = Math.min(700, (1_000 * Math.floor(config.items / 3)) / perSecond)
+  return fromMs + Math.floor((thirdMs * (50 + ((seed * 11) % 50))) / 100)
 }
 
 /** The order service that has the most to lose. */

@@ -66,7 +66,7 @@ export const form: Form<ShopConfig, ShopOp, ShopValue> = {
     { name: 'nodes', label: 'Order services', isServers: true, values: [1, 2, 4] },
     { name: 'items', label: 'Items on sale' },
     { name: 'workMs', label: 'Risk check' },
-    { name: 'ttlMs', label: 'TTL of locks and leases' },
+    { name: 'ttlMs', label: 'TTL of the lock', applies: hasLock },
     { name: 'waitMs', label: 'Longest wait for the lock', applies: hasLock },
     { name: 'timeoutMs', label: 'Transaction timeout', applies: ({ tx }) => tx !== 'none' },
     { name: 'accounts', label: 'Accounts', isRare: true },

@@ -51,7 +51,8 @@ function moneyConserved(sale: Sale): Breach | Fact | undefined {
     const say = n === 0 ? 'paid-without-order' : 'paid-wrong'
     return { fact: { say, buyer, paid, n, due: n * price }, attempts: sale.attemptsOf(buyer) }
   }
-  return { say: 'holds-money', paid: audit.spent.reduce((sum, [, amount]) => sum + amount, 0) }
+  const decided = audit.spent.filter(([buyer]) => !undecided.has(buyer))
+  return { say: 'holds-money', paid: decided.reduce((sum, [, amount]) => sum + amount, 0) }
 }
 
 function noIdTwice(sale: Sale): Breach | Fact | undefined {
@@ -120,9 +121,10 @@ function refusedOrder(sale: Sale, { orders }: Audit): Breach | undefined {
       attempts.flatMap(({ answer }) => (answer?.type === 'placed' ? [answer.order] : [])),
     )
     const untold = sale.ordersOf(buyer).filter((order) => !told.has(order))
-    const [order] = untold
-    if (order !== undefined && untold.length > attempts.filter(({ end }) => end === 'info').length)
-      return { fact: { say: 'order-refused', buyer, order }, attempts }
+    const isExplained = untold.length <= attempts.filter(({ end }) => end === 'info').length
+    const refused = untold.find((id) => attempts.some(({ answer }) => answer?.order === id))
+    const order = refused ?? (isExplained ? undefined : untold[0])
+    if (order !== undefined) return { fact: { say: 'order-refused', buyer, order }, attempts }
   }
   return undefined
 }

@@ -3,6 +3,7 @@ import { lockLab } from '@lockstep/lock/lab'
 import { raftLab } from '@lockstep/raft/lab'
 import { composeLab, type Lab, paced } from '@lockstep/sim'
 import { treeLab } from '@lockstep/zab/tree-lab'
+import { longestOrderMs } from './audit.ts'
 import {
   consoleExamples,
   generateWork,
@@ -13,7 +14,7 @@ import {
   type ShopOp,
   type ShopValue,
 } from './work.ts'
-import { configSchema, type ShopConfig, shopConfig } from './design.ts'
+import { choices, configSchema, type ShopConfig, shopConfig } from './design.ts'
 import { english } from './english.ts'
 import { experiments } from './experiments.ts'
 import { randomFaults } from './failures.ts'
@@ -22,6 +23,7 @@ import { form } from './form.ts'
 import { glyph } from './glyphs.ts'
 import { groups } from './groups.ts'
 import { legend, name, portrait, summary } from './views.ts'
+import { requestName } from './messages.ts'
 import { marks, report, requestSpan } from './reports.ts'
 import { role, roles } from './roles.ts'
 import { judges, somebodyServed } from './judges.ts'
@@ -59,6 +61,7 @@ export const shopLab: Lab<ShopConfig, ShopOp, ShopValue> = composeLab({
   messagesPerOperationMax: 150,
   generate: generateWork,
   finalReads: () => [{ type: 'audit' }],
+  graceMs: (config) => 2 * longestOrderMs(config),
   client: paced(perform),
   roles,
   briefRoles: roles,
@@ -80,9 +83,12 @@ export const shopLab: Lab<ShopConfig, ShopOp, ShopValue> = composeLab({
     name,
     report,
     reportOperation,
-    requestOf: (op) => (op.type === 'buy' ? `${op.buyer}` : undefined),
+    requestOf: (op, client) => (op.type === 'buy' ? requestName(client, op.buyer) : undefined),
     requestSpan,
   },
   // Real disks stall now and then, and a process needs a moment to come back.
-  live: { config: { ttlMs: 3_000, waitMs: 5_000, timeoutMs: 4_000 } },
+  live: {
+    config: { ttlMs: 3_000, waitMs: 5_000, timeoutMs: 4_000 },
+    storedSettings: [...Object.keys(choices), 'items', 'accounts', 'emptyEvery'],
+  },
 })

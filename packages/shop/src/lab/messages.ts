@@ -1,4 +1,4 @@
-import type { Message, Reply } from '@lockstep/process'
+import type { Message, NodeId, Reply } from '@lockstep/process'
 import type { Answer } from '../order.ts'
 
 /** A request. The caller's port assigns the ID. */
@@ -62,4 +62,9 @@ export interface Contents extends Reply {
   readonly committed: readonly Write[]
   /** These hold a lock or a reservation. */
   readonly open: readonly Write[]
+}
+
+/** The name of a purchase in traces. A client has one request at a time. */
+export function requestName(client: NodeId, buyer: number): string {
+  return `${client}/${buyer}`
 }

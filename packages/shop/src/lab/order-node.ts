@@ -22,8 +22,15 @@ import type { OrderSteps, Parts } from '../order-steps.ts'
 import { shopContext } from '../shop-context.ts'
 import { type ActiveOrder, Activity, type RefusedOrder } from './activity.ts'
 import { Connections } from './connections.ts'
-import { logLeaseMs, type ShopConfig } from './design.ts'
-import type { Answered, Buy, Connected, Request, Workload } from './messages.ts'
+import { leaseMs, type ShopConfig } from './design.ts'
+import {
+  type Answered,
+  type Buy,
+  type Connected,
+  type Request,
+  requestName,
+  type Workload,
+} from './messages.ts'
 import { RemoteTables } from './remote-tables.ts'
 import { ReplicatedCoordinator } from './replicated-coordinator.ts'
 
@@ -142,7 +149,7 @@ export class OrderNode implements Process {
 
   async #checkout(steps: OrderSteps, saved: RecoveredState<unknown, unknown>): Promise<Checkout> {
     const { config, rules } = this.#options
-    const { tx, log, timeoutMs, ttlMs } = config
+    const { tx, log, timeoutMs } = config
     const [context, clock] = [this.#context, this.#port]
     const tables = new RemoteTables(clock, config, (order, count) =>
       this.#activity.read(order, count),
@@ -170,7 +177,7 @@ export class OrderNode implements Process {
     const options = {
       ...common,
       resources: tables.resources(tx),
-      recoverEveryMs: ttlMs / 2,
+      recoverEveryMs: leaseMs(config) / 6,
       observer,
     }
     if (log === 'disk') {
@@ -180,7 +187,7 @@ export class OrderNode implements Process {
     const replicated = new ReplicatedCoordinator({
       port: clock,
       store: this.#servers.raft,
-      leaseMs: logLeaseMs(config),
+      leaseMs: leaseMs(config),
       coordinator: options,
       tookOver: (peer) => context.mark('took over a log', { peer }),
     })
@@ -201,7 +208,8 @@ export class OrderNode implements Process {
   async #onBuy(from: NodeId, { id: re, connection, buyer }: Buy): Promise<void> {
     const service = this.#service
     if (service === undefined || !this.#connections.delete(connection)) return
-    const answer = await this.#activity.during({ buyer }, () => service.place({ buyer }))
+    const purchase = { request: requestName(from, buyer), buyer }
+    const answer = await this.#activity.during(purchase, () => service.place(purchase))
     const answered: Answered = { type: 'Answered', re, answer }
     this.#context.send(from, answered)
   }

@@ -55,8 +55,8 @@ export function report(event: TraceEvent): Fact | undefined {
 export function requestSpan({ kind, name, data }: TraceEvent): RequestSpan | undefined {
   if (kind !== 'mark' || name !== 'ended a step') return undefined
   const step = data as EndedStep
-  const { buyer, stage, tookMs, isFailed } = step
-  return { request: `${buyer}`, name: { say: `stage-${stage}` }, tookMs, isFailed, ...partOf(step) }
+  const { request, stage, tookMs, isFailed } = step
+  return { request, name: { say: `stage-${stage}` }, tookMs, isFailed, ...partOf(step) }
 }
 
 /** The group that did a step's work, and the lesson on it. */

@@ -1,6 +1,7 @@
 import type { History } from '@lockstep/process'
 import { partitionPoint } from '@lockstep/sim/internal'
 import type { Audit } from './audit.ts'
+import { english } from './english.ts'
 import type { Bought, ShopOp, ShopValue } from './work.ts'
 
 /** One buyer's request. The indexes are places in the history. */
@@ -12,9 +13,19 @@ export interface Attempt {
   /** An attempt that still waits is `info` too. */
   readonly end: 'ok' | 'fail' | 'info'
   readonly answer?: Bought
+  /** Whether it failed before its first statement. */
+  readonly hasFailedEarly?: boolean
 }
 
 type AnsweredAttempt = Attempt & { readonly answer: Bought }
+
+const earlyFailures = ['no-account', 'no-service', 'answer-unavailable'].map((say) =>
+  english.say({ say }),
+)
+
+function mayTakeItem({ answer, hasFailedEarly }: Attempt): boolean {
+  return hasFailedEarly !== true && answer?.type !== 'sold-out'
+}
 
 /** A history, indexed for the rules. */
 export class Sale {
@@ -47,13 +58,20 @@ export class Sale {
         this.auditIds = [id]
       } else if (attempt !== undefined) {
         const answer = event.type === 'ok' && { answer: event.value as Bought }
-        attempts.set(id, { ...attempt, endIndex: index, end: event.type, ...answer })
+        const hasFailedEarly = event.type === 'fail' && earlyFailures.includes(event.why)
+        attempts.set(id, {
+          ...attempt,
+          endIndex: index,
+          end: event.type,
+          ...answer,
+          hasFailedEarly,
+        })
       }
     }
     this.attempts = [...attempts.values()]
     this.answered = this.attempts.filter((one): one is AnsweredAttempt => one.answer !== undefined)
     this.placed = this.answered.filter(({ answer }) => answer.type === 'placed')
-    this.#takers = this.attempts.filter(({ answer }) => answer?.type !== 'sold-out')
+    this.#takers = this.attempts.filter(mayTakeItem)
     for (const attempt of this.attempts) addTo(this.#attemptsOf, attempt.buyer, attempt)
     for (const { buyer, order } of this.audit?.orders ?? []) addTo(this.#ordersOf, buyer, order)
   }
@@ -85,9 +103,12 @@ export class Sale {
     return partitionPoint(this.#takers, ({ invokeIndex }) => invokeIndex < endIndex)
   }
 
-  /** How many other attempts of the same buyer had begun when this one ended. */
+  /** How many attempts of the same buyer may have taken money before this one ended. */
   payersBefore({ buyer, endIndex }: Attempt): number {
-    return partitionPoint(this.attemptsOf(buyer), ({ invokeIndex }) => invokeIndex < endIndex) - 1
+    const payers = this.attemptsOf(buyer).filter(
+      (one) => mayTakeItem(one) && one.answer?.type !== 'no-money',
+    )
+    return partitionPoint(payers, ({ invokeIndex }) => invokeIndex < endIndex)
   }
 }
 

@@ -40,7 +40,8 @@ export function settings(
   return {
     config: {
       ...drawDesign(draw, given),
-      items: 4 + Math.floor(30 * draw('items')),
+      items: 8 + Math.floor(32 * draw('items')),
+      ttlMs: draw('ttl') < 0.6 ? 150 : 400,
       accounts: 30,
       emptyEvery: draw('empty') < 0.5 ? 0 : 5,
       workMs: Math.round(40 * draw('work') ** 2),

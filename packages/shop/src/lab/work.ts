@@ -81,7 +81,7 @@ export const perform: Perform<ShopConfig, ShopOp, ShopValue> = async (
       : { type: 'ok', value }
   }
   const { buyer } = op
-  if (buyer > config.accounts) return english.failure('fail', { say: 'no-account', buyer })
+  if (buyer > config.accounts) return english.failure('fail', { say: 'no-account' })
   const service = await connect(port, nodes, buyer - 1)
   if (service === undefined) return english.failure('fail', { say: 'no-service' })
   const request = { type: 'Buy', connection: service.connection, buyer }

@@ -3,6 +3,7 @@ import type { HistoryEvent } from '@lockstep/process'
 import { describe, expect } from 'vitest'
 import type { Audit } from '../../src/lab/audit.ts'
 import type { ShopOp, ShopValue } from '../../src/lab/work.ts'
+import { english } from '../../src/lab/english.ts'
 import { judges, somebodyServed } from '../../src/lab/judges.ts'
 
 type Event = HistoryEvent<ShopOp, ShopValue>
@@ -73,6 +74,14 @@ function served(id: number, buyer: number, value: ShopValue): Event[] {
   return [
     { ...base, type: 'invoke', op: { type: 'buy', buyer } },
     { ...base, type: 'ok', value },
+  ]
+}
+
+function ended(id: number, buyer: number, type: 'fail' | 'info', why: string): Event[] {
+  const base = { id, at: id, client: `c${id}` }
+  return [
+    { ...base, type: 'invoke', op: { type: 'buy', buyer } },
+    { ...base, type, why },
   ]
 }
 
@@ -210,6 +219,49 @@ describe("the shop's rules", () => {
       expect(operations.length).toBeGreaterThan(0)
       expect(history.map(({ id }) => id)).toEqual(expect.arrayContaining([...operations]))
     })
+  })
+
+  test.each<readonly [string, string, Event[], Partial<Audit>]>([
+    [
+      'a refused id among the orders of a buyer who also had no response',
+      'order-refused',
+      [
+        ...ended(0, 1, 'info', 'no response'),
+        ...served(1, 1, { type: 'sold-out', order: 'a', limit: 1 }),
+      ],
+      { left: 0, orders: [{ buyer: 1, order: 'a' }], spent: [[1, 30]] },
+    ],
+    [
+      "'sold out' after a request that reached no service",
+      'early-sold-out',
+      [
+        ...ended(0, 1, 'fail', english.say({ say: 'no-service' })),
+        ...served(1, 2, { type: 'sold-out', order: 'a', limit: 1 }),
+      ],
+      {},
+    ],
+    [
+      "'no money' after requests that took none",
+      'early-no-money',
+      [
+        ...served(0, 1, { type: 'no-money', order: 'a', limit: 0 }),
+        ...served(1, 1, { type: 'no-money', order: 'b', limit: 1 }),
+      ],
+      {},
+    ],
+  ])('find %s', (_, say, events, found) => {
+    const untouched = {
+      type: 'audited',
+      items: 1,
+      left: 1,
+      taken: [],
+      orders: [],
+      spent: [],
+      stuck: [],
+    } as const
+    expect(violations(withAudit(events, { ...untouched, ...found }))).toMatchObject([
+      { fact: { say } },
+    ])
   })
 
   test('leave a sale undecided in which nobody was served, unless a fault explains that', () => {

@@ -1,3 +1,4 @@
+import { type Verdict, worded } from '@lockstep/process'
 import { withoutAbsentees } from '../experiment/placement.ts'
 import type { ExecutionOptions } from '../execution.ts'
 import { operationFigures, samplesOf } from '../figures/samples.ts'
@@ -5,6 +6,7 @@ import type { Lab } from '../lab/lab.ts'
 import { run } from '../run.ts'
 import type { Scenario } from '../scenario.ts'
 import { failureNamed, faultsOf } from '../experiment/failures.ts'
+import { isProfile } from '../write-out.ts'
 import { type DesignPlanOptions, planDesigns } from './plan.ts'
 import {
   type DesignPlan,
@@ -13,6 +15,12 @@ import {
   type OnDesignProgress,
   type Trial,
 } from './table.ts'
+
+const fact = worded(
+  'sim.failure-missed',
+  'The failure found nothing to hit, so this run does not test it',
+)
+const missed: Verdict = { is: 'unknown', by: 'failure', text: fact.text, fact }
 
 /** The options of `compareDesigns`. */
 export interface CompareDesignsOptions extends DesignPlanOptions {
@@ -52,5 +60,11 @@ export async function runTrial(
   if (faults === undefined) return undefined
   const scenario = withoutAbsentees(lab, { ...given, faults })
   const result = await run(lab, scenario, { keeping: { rows: 'none', hash: 'none' }, ...options })
-  return { scenario, verdict: result.verdict, total: operationFigures(samplesOf(lab, result)) }
+  // A run in which the failure hit nobody says nothing about it.
+  const hasMissed =
+    !isProfile(faults) &&
+    faults.length > 0 &&
+    result.faults?.every((one) => !one.hasEffect) === true
+  const verdict = hasMissed && result.verdict.is === 'holds' ? missed : result.verdict
+  return { scenario, verdict, total: operationFigures(samplesOf(lab, result)) }
 }

@@ -77,6 +77,7 @@ interface OptionalFields<Config, Op, Value>
       | 'settings'
       | 'knobs'
       | 'finalReads'
+      | 'graceMs'
       | 'roles'
       | 'briefRoles'
       | 'role'
@@ -259,7 +260,11 @@ export function defineLab<Config extends object, Op, Value>(
       const servers = serversOf(definition, resolved).map(
         (server): Server => ({ is: 'node', ...server }),
       )
-      return [...servers, ...clientsOf(resolved, loadClients(lab, resolved, servers), finalReads)]
+      const clients = clientsOf(resolved, loadClients(lab, resolved, servers), finalReads)
+      const taken = servers.find(({ id }) => clients.some((client) => client.id === id))
+      if (taken !== undefined)
+        throw new RangeError(`the server '${taken.id}' has the id of a client`)
+      return [...servers, ...clients]
     },
   }
   return lab

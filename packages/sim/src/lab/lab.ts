@@ -157,6 +157,8 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   ): ScriptedWork<Op>
   /** The final reader's operations, which run after the quiet phase. */
   finalReads(work: readonly Op[]): readonly Op[]
+  /** How much longer than usual the final reads may take, if the settings can delay recovery beyond a client's timeout. */
+  graceMs?(config: Config): Milliseconds
   /** All participants: nodes, auxiliary services and clients. This is the only source of their names. */
   processes(scenario: ResolvedScenario<Config, Op>): readonly Participant<Op>[]
   /** The groups of servers, in a lab that composes several systems. */

@@ -40,6 +40,8 @@ export interface Administration {
 export interface LiveSupport<Config, Op> {
   /** Settings for real disks and networks, where they differ from the simulated ones. */
   readonly config: Partial<Config>
+  /** The settings on which the servers' data depends. A cluster refuses a directory that has other values. */
+  readonly storedSettings?: readonly string[]
   /** Why these settings cannot run live, if that is so. */
   refuses?(config: Config): string | undefined
   /**

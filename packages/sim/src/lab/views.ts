@@ -170,7 +170,7 @@ export interface Views<Op, Value> {
   /** What the architecture of a composed lab calls its clients: 'Buyers'. */
   readonly clientsTitle?: Label
   /** The name under which an operation's spans are reported. */
-  requestOf?(op: Op): string | undefined
+  requestOf?(op: Op, client: NodeId): string | undefined
   /** The part of a request that ends with this event. */
   requestSpan?(event: TraceEvent): RequestSpan | undefined
   readonly console: ConsoleViews<Op>

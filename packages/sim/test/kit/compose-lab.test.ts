@@ -223,10 +223,17 @@ describe('composeLab', () => {
   test.each<[string, readonly Group[]]>([
     ["two groups have the name 'g0'", [group, { ...group, servers: [] }]],
     ["the id 'g0n0' is used twice", [group, { ...group, name: 'other' }]],
+    [
+      "'you' has the id of a client",
+      [{ ...group, servers: group.servers.map((one) => ({ ...one, id: 'you' })) }],
+    ],
     ["'g0' calls 'nobody'", [{ ...group, calls: ['nobody'] }]],
     ["needs the lab 'blue'", [{ ...group, lab: 'blue' }]],
   ])('says that %s', (text, groups) => {
-    expect(() => composed(() => [...groups])).toThrow(text)
+    expect(() => {
+      const lab = composed(() => [...groups])
+      return lab.processes(writeOut(lab, lab.scenario))
+    }).toThrow(text)
   })
 
   test("reports a lent group's violation in the words of its lab", async () => {

@@ -79,7 +79,10 @@ const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
   console: { examples: consoleExamples, parse: parseOperation },
   views: { reportOperation, legend, glyph, summary, portrait, name: nameOf, report },
   // Real disks stall now and then, and a process needs a moment to come back.
-  live: { config: { timeoutMs: 3_000, recoverEveryMs: 500, leaseMs: 3_000, idleMs: 5_000 } },
+  live: {
+    config: { timeoutMs: 3_000, recoverEveryMs: 500, leaseMs: 3_000, idleMs: 5_000 },
+    storedSettings: ['mode'],
+  },
 })
 
 /** Money transfers between banks. A swarm tries every mode, AT with each other mode, both logs, and services. */

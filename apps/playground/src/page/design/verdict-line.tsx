@@ -17,11 +17,19 @@ export function VerdictLine(props: { editor: Editor }): JSX.Element {
     if (current !== undefined) return translateFact(model.run(), current)
     return isAbandoned() ? words.figures.stopped : ''
   }
+  const hasMissed = (): boolean => {
+    const faults = (props.editor.isCurrent() && props.editor.figures()?.faults) || []
+    return faults.length > 0 && faults.every(({ hasEffect }) => !hasEffect)
+  }
   return (
     <div class="verdict-line" data-testid="verdict-line" data-verdict={verdict()?.is ?? 'none'}>
       <p role="status">
         <strong>{texts.verdict[verdict()?.is ?? (isAbandoned() ? 'none' : 'running')]}</strong>{' '}
         {sentence()}
+        <Show when={hasMissed()}>
+          {' '}
+          · <strong>{words.faults.allSkipped}</strong>
+        </Show>
       </p>
       <Show when={verdict()?.is === 'violated'}>
         <button type="button" class="button" onClick={() => openInspector(view)}>

@@ -58,7 +58,7 @@ function resultGlyph(result: TreeResult): Glyph {
   if (result.type !== 'ok')
     return failureGlyph(result.type === 'refused' ? result.code : 'in-doubt')
   const { answer } = result
-  if (answer.type === 'node') return glyphOf('chevron', shortLabel(answer.data))
+  if (answer.type === 'node') return glyphOf('chevron', shortLabel(answer.data) || '""')
   if (answer.type === 'session')
     return glyphOf('chevron', { say: 'session', session: answer.session })
   if (answer.type !== 'refused') return glyphOf('chevron', 'OK')

@@ -90,7 +90,7 @@ export const sentences: Sentences = {
   'result-no-money': 'no money',
   'result-audited': '{n} sold, {left} left',
   usage: "Type 'buy 7' for a buyer from 1 to {n}, or 'audit'",
-  'no-account': 'buyer {buyer} has no account',
+  'no-account': 'this buyer has no account',
   'no-service': 'no order service is ready',
   'no-response': 'the order service did not respond',
   'never-quiet': 'the shop never came to rest, or a server is down',

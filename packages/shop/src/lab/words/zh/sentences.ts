@@ -90,7 +90,7 @@ export const sentences: Sentences = {
   'result-no-money': '余额不足',
   'result-audited': '已售 {n} 件，剩 {left} 件',
   usage: '请输入 buy 7（买家编号为 1 到 {n}）或 audit',
-  'no-account': '买家 {buyer} 没有账户',
+  'no-account': '该买家没有账户',
   'no-service': '没有可用的订单服务',
   'no-response': '订单服务没有响应',
   'never-quiet': '商店一直没有静止下来，或有服务器宕机',

@@ -37,7 +37,7 @@ export const translations: Sentences = {
   'setting.nodes': '订单服务数',
   'setting.items': '商品件数',
   'setting.workMs': '风控耗时',
-  'setting.ttlMs': '锁和租约的 TTL',
+  'setting.ttlMs': '锁的 TTL',
   'setting.waitMs': '等锁的最长时间',
   'setting.timeoutMs': '事务超时',
   'setting.accounts': '账户数',
