@@ -71,8 +71,9 @@ export function membersOf({ run, moment }: PictureInput, group: GroupOutline): r
   const speaker = speakerOf(run)
   return members.map((id) => {
     const appearance = appearanceAt(run, id, moment)
-    // Before its first start a server is not down yet.
-    const status = appearance.summary === undefined ? 'up' : appearance.status
+    // A simulation starts all servers at once, so before that none is down. A live one is until its process runs.
+    const isUnstarted = appearance.summary === undefined && run.header.world !== 'live'
+    const status = isUnstarted ? 'up' : appearance.status
     const boxes = isEnsemble(run, group) ? [] : (run.portraits.after(id, row)?.boxes ?? [])
     const kept = boxes.filter(({ isDurable }) => isDurable === true || status !== 'down')
     const unreachable = members.filter((peer) => isCut(run, id, peer, row))
