@@ -141,7 +141,8 @@ describe('what only labs need is not installed', () => {
 
   test('with the libraries, which load without it', async () => {
     const lean = new OutsideProject(join(directory.path, 'lean'))
-    const needed = libraries.filter(({ name }) => !/\/(sim|check|cluster|maelstrom)$/.test(name))
+    const forLabs = /\/(sim|check|cluster|maelstrom|shop)$/
+    const needed = libraries.filter(({ name }) => !forLabs.test(name))
     await lean.install(needed)
     const load = (names: readonly string[]): Promise<string> =>
       lean.run(machineNode, '-e', 'process.argv.slice(1).forEach(require)', ...names)
