@@ -95,10 +95,8 @@ async function runCluster(
   const { name } = lab
   const { observers, flaw: flaws = [] } = options
   const nodes = options.nodes + (observers ?? 0)
-  const settings = withFallbacks(lab, {
-    ...options.set,
-    ...(observers !== undefined && { observers }),
-  })
+  const given = { ...options.set, ...(observers !== undefined && { observers }) }
+  const settings = withFallbacks(lab, given)
   const scenario = liveScenario(lab, { nodes, flaws, settings })
   const secret = await readSecret(options.secretFile)
   const shutdownSignal = endingSignal()

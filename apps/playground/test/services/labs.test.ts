@@ -5,18 +5,18 @@ import { labNamed, labs } from '../../src/areas.ts'
 import { nodeProgram } from '../../src/node/program.ts'
 
 const living = labs.filter(({ live }) => live !== undefined)
-const simple = living.filter(({ groups }) => groups === undefined)
-const composed = living.filter(({ groups }) => groups !== undefined)
+const simple = living.filter((lab) => lab.groups === undefined)
+const composed = living.filter((lab) => lab.groups !== undefined)
 
 function conforms(lab: (typeof labs)[number]): void {
   test.each(liveCases(lab, nodeProgram(lab.name)))('$name', ({ run }) => run(), 240_000)
 }
 
 // Each of its many processes loads several labs, so three such clusters would not start in time.
-describe.each(composed)('the lab $name', conforms)
+describe.each(composed)('the lab $name', (lab) => conforms(lab))
 
 // A live cluster mostly waits, so those of all other labs run at the same time.
-describe.concurrent.each(simple)('the lab $name', conforms)
+describe.concurrent.each(simple)('the lab $name', (lab) => conforms(lab))
 
 test.concurrent('nodes that never give up a silent link fail the case', async () => {
   const file = join(import.meta.dirname, 'heedless-node.ts')

@@ -107,8 +107,8 @@ export const behavioral: Translations = [
     '如果只有两个状态，用布尔值。如果状态中还有状态，用 `behavioral/nested-state`。',
   ],
   [
-    'Lockstep has the idea in `packages/raft/src/core/raft.ts`: the roles of a node and the transitions between them.',
-    'Lockstep 在 `packages/raft/src/core/raft.ts` 中用了这个思想：节点的各种角色，以及角色之间的转换。',
+    'Lockstep uses it in `packages/shop/src/order.ts`, for the life of an order.',
+    'Lockstep 在 `packages/shop/src/order.ts` 中用它表示订单的生命周期。',
   ],
   [
     'Strategy: there are several ways to do one thing, and the input decides which one is used.',
