@@ -8,15 +8,15 @@ const living = labs.filter(({ live }) => live !== undefined)
 const simple = living.filter((lab) => lab.groups === undefined)
 const composed = living.filter((lab) => lab.groups !== undefined)
 
-function conforms(lab: (typeof labs)[number]): void {
-  test.each(liveCases(lab, nodeProgram(lab.name)))('$name', ({ run }) => run(), 240_000)
-}
-
 // Each of its many processes loads several labs, so three such clusters would not start in time.
-describe.each(composed)('the lab $name', (lab) => conforms(lab))
+describe.each(composed)('the lab $name', (lab) => {
+  test.each(liveCases(lab, nodeProgram(lab.name)))('$name', ({ run }) => run(), 240_000)
+})
 
 // A live cluster mostly waits, so those of all other labs run at the same time.
-describe.concurrent.each(simple)('the lab $name', (lab) => conforms(lab))
+describe.concurrent.each(simple)('the lab $name', (lab) => {
+  test.each(liveCases(lab, nodeProgram(lab.name)))('$name', ({ run }) => run(), 240_000)
+})
 
 test.concurrent('nodes that never give up a silent link fail the case', async () => {
   const file = join(import.meta.dirname, 'heedless-node.ts')
