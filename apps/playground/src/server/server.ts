@@ -1,22 +1,21 @@
 /**
- * The playground's server. It serves the built page as static files, and gives each page a session
- * at the WebSocket `/session`, with a worker thread of its own.
+ * The playground's server. It serves the built page as static files. At the WebSocket `/session` it gives each page a
+ * session, with a worker thread of its own, and lets pages attach to its live runs.
  */
-import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
-import { createServer, type Server, type ServerResponse } from 'node:http'
-import { basename, join } from 'node:path'
-import sirv from 'sirv'
-import { type WebSocket, WebSocketServer } from 'ws'
+import { createServer, type Server } from 'node:http'
+import { join } from 'node:path'
+import { isLoopback } from '@lockstep/host/loopback'
+import type { Milliseconds } from '@lockstep/process'
+import { removeAbandoned } from '../live/directory.ts'
 import type { CampaignCard } from '../session/campaign-card.ts'
-import { removeAbandoned } from '../session/live-directory.ts'
 import type { SessionSettings } from '../session/worker-thread.ts'
 import { decodeText } from '../texts/decode.ts'
-import { SessionWorkers } from './session-workers.ts'
-import { connect } from './connection.ts'
-import { setSecurityHeaders } from './headers.ts'
 import { readIndex } from './index-page.ts'
-import { isOriginAllowed } from './origin.ts'
+import { LiveRuns } from './live/live-runs.ts'
+import { isForwarded, networkOrigins, OriginPolicy, originOf } from './origin.ts'
+import { type Document, routes } from './routes.ts'
+import { Sockets } from './sockets.ts'
 
 export { isLoopback } from '@lockstep/host/loopback'
 export type { CampaignCard } from '../session/campaign-card.ts'
@@ -25,10 +24,8 @@ export { isOriginAllowed } from './origin.ts'
 /** The folder into which `npm run build:page` writes the page. */
 export const builtPage: string = join(import.meta.dirname, '../../dist/page')
 
-const frameBytesMax = 256 * 1024
-const pingEveryMs = 30_000
-const indexUrl = /^\/(?:index\.html)?(?:\?|$)/
-const indexHeaders = { 'Content-Type': 'text/html; charset=utf-8', 'Cache-Control': 'no-cache' }
+/** Shorter secrets can be guessed at the rate that a connection allows. */
+const secretLengthMin = 16
 
 export interface ServerOptions extends SessionSettings {
   readonly host: string
@@ -36,7 +33,19 @@ export interface ServerOptions extends SessionSettings {
   readonly port: number
   /** The folder of the built page. */
   readonly page: string
+  /** How many pages simulate on the server; 32 by default. Further pages simulate in their browsers. */
   readonly sessionsMax?: number
+  /**
+   * With `live`: only a visitor who shows this, as `#secret=…` in the page's address, may start live runs. It has 16
+   * to 200 characters. Without one, every visitor may.
+   */
+  readonly secret?: string | undefined
+  /** Further host names whose pages are accepted, such as that of a proxy in front. */
+  readonly allowedHosts?: readonly string[]
+  /** How many live runs may exist at once; 4 by default. */
+  readonly liveRunsMax?: number
+  /** How long a live run outlives its last page; ten minutes by default. */
+  readonly lingerMs?: Milliseconds
   /** Lists the campaigns for the home page, which polls every few seconds. */
   readonly campaigns?: () => Promise<readonly CampaignCard[]>
   /** The file of a saved run. It is read for each request, so a reload shows the latest failure. */
@@ -46,7 +55,9 @@ export interface ServerOptions extends SessionSettings {
 export interface RunningServer {
   readonly url: string
   readonly port: number
-  /** Ends every session, and resolves when their workers and clusters are gone. */
+  /** The addresses under which other machines may reach the server. On loopback there are none. */
+  readonly networkUrls?: readonly string[]
+  /** Ends every session and live run, and resolves when their workers and clusters are gone. */
   close(): Promise<void>
 }
 
@@ -62,133 +73,63 @@ export class ServerError extends Error {
 
 /** Starts the server. Throws a `ServerError` if it cannot listen or has no page to serve. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
-  const documents = documentsOf(options)
-  const index = readIndex(options.page, [...documents.keys()], options.labFile !== undefined)
+  const { host, page, live, labFile, secret, allowedHosts = [], sessionsMax = 32 } = options
+  const { liveRunsMax: runsMax = 4, lingerMs = 600_000 } = options
+  checkSecret(options)
+  const documents = documentsOf(options, () => runs)
+  const index = readIndex(page, [...documents.keys()], labFile !== undefined)
   if (index === undefined) {
     throw new ServerError(
       'page-not-built',
       "The page is not built. Run 'npm run build:page --workspace @lockstep/playground' first.",
     )
   }
-  const files = sirv(options.page, { etag: true })
-  const http = createServer((request, response) => {
-    setSecurityHeaders(request.url, response)
-    if (request.method !== 'GET' && request.method !== 'HEAD') {
-      response.writeHead(405, { Allow: 'GET, HEAD' }).end()
-      return
-    }
-    if (indexUrl.test(request.url ?? '')) {
-      response.writeHead(200, indexHeaders).end(index)
-      return
-    }
-    const read = documents.get(request.url ?? '')
-    if (read !== undefined) {
-      // Same-origin requests carry no `Origin`, even after DNS rebinding, so check `Host`.
-      const { host } = request.headers
-      if (isOriginAllowed(`http://${host}`, host, options.host)) sendJson(response, read())
-      else response.writeHead(403).end()
-      return
-    }
-    const folder = folderAddress(options.page, request.url ?? '')
-    if (folder !== undefined) {
-      response.writeHead(301, { Location: folder }).end()
-      return
-    }
-    // `sirv` throws for a range that ends before it begins. The page needs no ranges.
-    delete request.headers.range
-    files(request, response, () => {
-      response.writeHead(404).end('Not found.\n')
-    })
-  })
-  if (options.live) await removeAbandoned()
+  if (live) await removeAbandoned()
+  const http = createServer()
   const port = await listen(http, options)
-  const endSessions = serveSessions(http, options)
+  const reachable = networkOrigins(host, port)
+  const runs: LiveRuns | undefined = live
+    ? new LiveRuns({ labFile, secret, runsMax, lingerMs, origins: reachable })
+    : undefined
+  const origins = new OriginPolicy(host, allowedHosts)
+  const sockets = new Sockets(http, { live, labFile, sessionsMax, origins, runs })
+  http.on('request', routes({ page, index, documents, origins, isFull: () => sockets.isFull }))
   return {
     port,
-    url: `http://${options.host.includes(':') ? `[${options.host}]` : options.host}:${port}/`,
+    url: `${originOf(host, port)}/`,
+    networkUrls: reachable.map((origin) => `${origin}/`),
     close: async () => {
-      await endSessions()
+      await Promise.all([runs?.close(), sockets.close()])
       http.closeAllConnections()
       await new Promise((resolve) => http.close(resolve))
     },
   }
 }
 
+function checkSecret({ live, secret, host, allowedHosts = [] }: ServerOptions): void {
+  if (secret !== undefined && !new RegExp(`^[!-~]{${secretLengthMin},200}$`).test(secret))
+    throw new RangeError(`secret must have ${secretLengthMin} to 200 visible ASCII characters`)
+  if (live && secret === undefined && (!isLoopback(host) || allowedHosts.length > 0))
+    process.emitWarning('Everybody who reaches this server can start processes. Give it a secret.')
+}
+
 /** The JSON endpoints, by path. */
-function documentsOf({
-  campaigns,
-  runFile,
-}: ServerOptions): ReadonlyMap<string, () => Promise<string>> {
-  const documents = new Map<string, () => Promise<string>>()
+function documentsOf(
+  { campaigns, runFile, live }: ServerOptions,
+  runsOf: () => LiveRuns | undefined,
+): ReadonlyMap<string, Document> {
+  const documents = new Map<string, Document>()
   if (campaigns) documents.set('/campaigns', async () => JSON.stringify(await campaigns()))
   if (runFile !== undefined)
     documents.set('/run', async () => decodeText(await readFile(runFile)) ?? '')
-  return documents
-}
-
-function sendJson(response: ServerResponse, data: Promise<string>): void {
-  const headers = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' }
-  data.then(
-    (text) => response.writeHead(200, headers).end(text),
-    () => response.writeHead(503).end(),
-  )
-}
-
-/** The relative redirect for a folder requested without a trailing slash, whose links would otherwise break. */
-function folderAddress(page: string, url: string): string | undefined {
-  if (!URL.canParse(url, 'http://host')) return undefined
-  const { pathname, search } = new URL(url, 'http://host')
-  if (pathname.endsWith('/') || !existsSync(join(page, pathname, 'index.html'))) return undefined
-  return `./${basename(pathname)}/${search}`
-}
-
-function serveSessions(http: Server, options: ServerOptions): () => Promise<void> {
-  const { host, sessionsMax = 32, live, labFile } = options
-  const sockets = new WebSocketServer({ noServer: true, maxPayload: frameBytesMax })
-  const sessions = new Set<Promise<void>>()
-  const awaitingPong = new Set<WebSocket>()
-  const workers = new SessionWorkers({ live, labFile })
-
-  http.on('upgrade', (request, socket, head) => {
-    const refuse = (status: string): void => {
-      socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`)
-    }
-    socket.on('error', () => socket.destroy())
-    if (!URL.canParse(request.url ?? '', 'http://host')) return refuse('400 Bad Request')
-    const { pathname } = new URL(request.url ?? '', 'http://host')
-    if (pathname !== '/session') return refuse('404 Not Found')
-    if (!isOriginAllowed(request.headers.origin, request.headers.host, host)) {
-      return refuse('403 Forbidden')
-    }
-    if (sessions.size >= sessionsMax) return refuse('503 Service Unavailable')
-    sockets.handleUpgrade(request, socket, head, (opened) => {
-      opened.on('pong', () => awaitingPong.delete(opened))
-      const session = connect(opened, workers.take()).finally(() => sessions.delete(session))
-      sessions.add(session)
+  if (live) {
+    documents.set('/live', async (request) => {
+      const key = request.headers.authorization?.replace(/^Bearer /, '')
+      const runs = runsOf()
+      return JSON.stringify(runs?.isOwner(key, isForwarded(request)) === true ? runs.cards : [])
     })
-  })
-
-  const pings = setInterval(() => {
-    for (const socket of sockets.clients) {
-      if (awaitingPong.has(socket)) {
-        socket.terminate()
-      } else {
-        awaitingPong.add(socket)
-        socket.ping()
-      }
-    }
-  }, pingEveryMs)
-  sockets.on('close', () => clearInterval(pings))
-
-  return async () => {
-    for (const socket of sockets.clients) socket.close(1001, 'The server is ending.')
-    sockets.close()
-    const killTimer = setTimeout(() => {
-      for (const socket of sockets.clients) socket.terminate()
-    }, 1_000)
-    await Promise.all([...sessions, workers.end()])
-    clearTimeout(killTimer)
   }
+  return documents
 }
 
 function listen(http: Server, { host, port }: ServerOptions): Promise<number> {

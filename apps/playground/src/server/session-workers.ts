@@ -1,8 +1,6 @@
-import { Worker } from 'node:worker_threads'
-import { programAt } from '../node/program.ts'
+import type { Worker } from 'node:worker_threads'
 import type { SessionSettings } from '../session/worker-thread.ts'
-
-const memoryMaxMb = 1024
+import { startWorker } from './start-worker.ts'
 
 /** Starts the sessions' worker threads. One spare is kept warm, so a page need not wait for all areas to load. */
 export class SessionWorkers {
@@ -47,11 +45,6 @@ export class SessionWorkers {
   }
 
   #start(): Worker {
-    const { file, nodeArgs } = programAt(new URL('../session/worker-thread.ts', import.meta.url))
-    return new Worker(file, {
-      workerData: this.#settings,
-      execArgv: nodeArgs,
-      resourceLimits: { maxOldGenerationSizeMb: memoryMaxMb },
-    })
+    return startWorker(new URL('../session/worker-thread.ts', import.meta.url), this.#settings)
   }
 }

@@ -68,7 +68,8 @@ export async function wordsOf(
   }
 }
 
-function cardOf({ name, title, flaws, roles, views, live, form }: Lab): LabCard {
+/** A lab, as the page knows it. */
+export function cardOf({ name, title, flaws, roles, views, live, form }: Lab): LabCard {
   const { legend, console } = views
   return {
     name,

@@ -1,5 +1,6 @@
 import { type Fact, factOf, type Fault, Refusal } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
+import { refusal } from '@lockstep/process/internal'
 import {
   type AreaWords,
   commonSentencesZh,
@@ -10,6 +11,9 @@ import {
 import { phrasebookWith } from './phrasebook.ts'
 import { sessionZh } from './zh.ts'
 import type { FromSession, LocalizedMessage } from './protocol.ts'
+
+/** The response to a request that failed. */
+export type Refused = Extract<FromSession, { readonly type: 'refused' }>
 
 /** Pairs an English message with the Chinese rendering of its fact. `words` are the lab's Chinese strings. */
 export function localizedMessage(
@@ -29,12 +33,20 @@ export function localizedMessage(
 }
 
 /** The response to a request that threw. */
-export function errorResponse(error: unknown, request: number, words?: AreaWords): FromSession {
+export function errorResponse(error: unknown, request: number, words?: AreaWords): Refused {
   const code = error instanceof Refusal || error instanceof ScenarioError ? error.code : 'failed'
   const text = messageOf(error)
   // The page translates the errors of a lab with a phrasebook.
   const fact = code === 'bad-operation' && words?.phrases?.length ? undefined : factOf(error)
   return { type: 'refused', request, code, ...localizedMessage(text, fact, words) }
+}
+
+/** The refusal of a live request where no server runs live clusters. */
+export function notLiveHere(): Refusal {
+  return refusal(
+    'not-live.here',
+    "No processes can be started from here. Start 'lockstep play' on your own machine.",
+  )
 }
 
 /** Translates an unstructured message from a user's lab. */

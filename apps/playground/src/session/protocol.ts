@@ -1,3 +1,4 @@
+// Over 450 lines: the messages and the cards that they carry refer to each other.
 import type {
   Fact,
   Fault,
@@ -28,6 +29,8 @@ import type {
 import type { Hit } from '../search/lesson-search.ts'
 import type { DesignRequest, DesignResponse } from './design-protocol.ts'
 import type { Editing, ExperimentRequest, ExperimentResponse } from './experiment-protocol.ts'
+import type { LiveMessage, LiveRequest, Right } from './live-protocol.ts'
+import type { LiveVerdictRequest } from './live-verdict-protocol.ts'
 import type { RuleVerdict, SystemOutline } from './system.ts'
 
 /**
@@ -41,7 +44,7 @@ import type { RuleVerdict, SystemOutline } from './system.ts'
  * data that it asked for, or else `done` or `refused`. Over a WebSocket each message is one MessagePack frame.
  * Over a message port it is a structured clone.
  */
-export const protocolVersion = 7
+export const protocolVersion = 8
 
 /** A language of the page. */
 export type Language = 'en' | 'zh'
@@ -49,6 +52,8 @@ export type Language = 'en' | 'zh'
 export type ToSession =
   | ExperimentRequest
   | DesignRequest
+  | LiveRequest
+  | LiveVerdictRequest
   /** Requests all lesson titles and one area's full text in a language. */
   | {
       readonly type: 'words'
@@ -75,16 +80,6 @@ export type ToSession =
   | { readonly type: 'sweep'; readonly request: number; readonly scenarios: readonly Scenario[] }
   /** Runs a traced experiment. It replaces the current run. */
   | { readonly type: 'trace'; readonly request: number; readonly experiment: string }
-  /** Starts a live cluster of OS processes and watches it. */
-  | {
-      readonly type: 'go-live'
-      readonly request: number
-      readonly lab: string
-      readonly nodes: number
-      /** Lab settings. The lab's own live settings take precedence. */
-      readonly settings?: object
-      readonly flaws?: readonly string[]
-    }
   /** Injects a fault at a time in microseconds. It lasts until the user ends it. A live cluster applies it at once. */
   | { readonly type: 'fault'; readonly request: number; readonly at: number; readonly fault: Fault }
   /** Runs an operation of the user's client, as typed into the console. */
@@ -110,6 +105,9 @@ export type ToSession =
 export type FromSession =
   | ExperimentResponse
   | DesignResponse
+  | LiveMessage
+  | Attachment
+  | Keyframe
   /** The first message on every connection. */
   | {
       readonly type: 'welcome'
@@ -174,6 +172,16 @@ export type FromSession =
     }
   /** The operations of the clients. Replaces the list that was sent before. */
   | { readonly type: 'history'; readonly operations: readonly OperationCard[] }
+  /** The operations of a live run that have begun or ended since the last such message. */
+  | { readonly type: 'operations'; readonly changed: readonly OperationCard[] }
+  /** The clients of a live run so far, and the names of all who have acted. */
+  | {
+      readonly type: 'clients'
+      readonly clients: readonly NodeId[]
+      readonly names: RunVocabulary['names']
+    }
+  /** The page is no longer attached: the live run has ended, or the page's link was withdrawn. */
+  | ({ readonly type: 'detached'; readonly code: string } & LocalizedMessage)
   /** The run is complete. A live cluster sends this after every check. */
   | {
       readonly type: 'judged'
@@ -265,6 +273,32 @@ export type FromSession =
       readonly code: string
     } & LocalizedMessage)
 
+/** Comes before the `opened` of a live run. */
+export interface Attachment {
+  readonly type: 'attached'
+  readonly run: string
+  readonly right: Right
+  readonly lab: LabCard
+  readonly experiment?: string
+  /** How long the run outlives its last page. */
+  readonly lingerMs: Milliseconds
+  /** For the owner: the origins under which other machines may reach the server. */
+  readonly origins?: readonly string[]
+}
+
+/**
+ * The state of a live run before a row, from which a page can go on. A page gets one when it attaches late, when it
+ * has lagged and skips ahead, and now and then so that it can forget older rows.
+ */
+export interface Keyframe {
+  readonly type: 'keyframe'
+  readonly row: number
+  /** The earlier rows whose effect lasts, such as a crash or a cut link. */
+  readonly state: Rows
+  readonly changes: readonly SummaryChange[]
+  readonly members?: { readonly nodes: readonly NodeId[]; readonly next?: NodeId }
+}
+
 /** A message in English, and in Chinese if it has a fact. The session formats it, because there may be no run. */
 export interface LocalizedMessage {
   readonly text: string
@@ -314,9 +348,6 @@ export interface QuickStarts {
   /** The name of the lab that wires all areas together. It is shown only if the catalogue has it. */
   readonly shop?: string
 }
-
-/** The largest live cluster that the page can show. */
-export const liveNodesMax = 9
 
 /** A lab, as the page knows it. */
 export interface LabCard {

@@ -1,7 +1,8 @@
 import type { Fault } from '@lockstep/process'
 import * as v from 'valibot'
 import { queryMax } from '../search/lesson-search.ts'
-import { liveNodesMax, sweepScenariosMax, type ToSession } from './protocol.ts'
+import { liveLimits } from './live-protocol.ts'
+import { sweepScenariosMax, type ToSession } from './protocol.ts'
 
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(64))
 const index = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
@@ -53,6 +54,7 @@ const faultSchema: v.GenericSchema<unknown, Fault> = v.variant('do', [
 ])
 
 const name = v.pipe(v.string(), v.maxLength(200))
+const key = name
 const values = v.pipe(
   v.record(
     name,
@@ -129,11 +131,34 @@ const schema = v.variant('type', [
   v.strictObject({
     type: v.literal('go-live'),
     request,
+    key: v.exactOptional(key),
     lab: id,
-    nodes: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(liveNodesMax)),
+    nodes: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(liveLimits.nodes)),
     settings: v.exactOptional(v.looseObject({})),
     flaws: v.exactOptional(v.pipe(v.array(id), v.maxLength(64))),
   }),
+  v.strictObject({
+    type: v.literal('go-live'),
+    request,
+    key: v.exactOptional(key),
+    scenario: v.looseObject({}),
+    experiment: v.exactOptional(name),
+  }),
+  v.strictObject({
+    type: v.literal('attach'),
+    request,
+    run: key,
+    key: v.exactOptional(key),
+    visitor: v.exactOptional(key),
+  }),
+  v.strictObject({ type: v.literal('rename'), request, name }),
+  v.strictObject({
+    type: v.literal('link'),
+    request,
+    right: v.picklist(['watch', 'act']),
+    do: v.picklist(['issue', 'withdraw']),
+  }),
+  v.strictObject({ type: v.picklist(['end-live', 'conclude', 'save-history']), request }),
   v.strictObject({ type: v.literal('fault'), request, at, fault: faultSchema }),
   v.strictObject({
     type: v.literal('operate'),

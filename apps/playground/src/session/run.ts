@@ -2,6 +2,8 @@ import { factOf, type NodeId, Refusal, withFact } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import type { Lab } from '@lockstep/sim'
 import type { DesignRequest } from './design-protocol.ts'
+import type { LiveRequest } from './live-protocol.ts'
+import type { LiveVerdictRequest } from './live-verdict-protocol.ts'
 import type { FromSession, ToSession } from './protocol.ts'
 
 /** A request that replaces the run of a session, or has nothing to do with one. */
@@ -20,7 +22,8 @@ type SessionRequest = Extract<
       | 'new'
       | 'open'
       | 'trace'
-      | 'go-live'
+      | LiveRequest['type']
+      | LiveVerdictRequest['type']
   }
 >
 
@@ -30,23 +33,12 @@ export type RunRequest = Exclude<ToSession, SessionRequest>
 /** Sends a message to the page. */
 export type Send = (message: FromSession) => void
 
-/** A run that the user watches, changes and examines. It is simulated, live or traced. */
+/** A run that the user watches, changes and examines. It is simulated or traced. */
 export interface Run {
   /** Handles a request, and resolves once it has responded. Rejects, usually with a `Refusal`, on failure. */
   handle(request: RunRequest): Promise<void>
   /** Ends the run, and with it everything that it started. */
   end(): Promise<void>
-}
-
-/** Options for starting a live run. */
-export interface LiveStartOptions {
-  readonly nodes: number
-  readonly settings?: object | undefined
-  readonly flaws?: readonly string[] | undefined
-  readonly request: number
-  readonly send: Send
-  /** Aborts the startup when the page disconnects. */
-  readonly signal: AbortSignal
 }
 
 /** Parses a console line into an operation for one of `nodes`. Throws a `Refusal`. */

@@ -16,17 +16,14 @@ import type { DesignRequest } from './design-protocol.ts'
 import type { MeasureSlot } from './experiment-protocol.ts'
 import { type Library, wordsOf } from './library.ts'
 import { protocolVersion, type ToSession } from './protocol.ts'
-import type { LiveStartOptions, Run, Send } from './run.ts'
+import type { Run, Send } from './run.ts'
 import { Search } from './search.ts'
 import { SimulatedRun } from './simulated-run.ts'
 import { Sweep } from './sweep.ts'
 import { TracedRun } from './traced-run.ts'
-import { errorResponse } from './localized-message.ts'
+import { errorResponse, notLiveHere } from './localized-message.ts'
 
 const hitsMax = 8
-
-/** Starts a live run of a lab. */
-export type GoLive = (lab: Lab, start: LiveStartOptions) => Promise<Run>
 
 interface LabScenario {
   readonly lab: Lab
@@ -36,8 +33,8 @@ interface LabScenario {
 export interface SessionOptions {
   readonly library: Library
   readonly send: Send
-  /** Absent if no processes can be started here. */
-  readonly goLive?: GoLive
+  /** Whether the server around this session runs live clusters. Their requests do not reach the session. */
+  readonly live?: boolean
   readonly turn?: Turn
 }
 
@@ -54,9 +51,8 @@ export class Session {
   #search: Search | undefined
   /** The runs beside the current one: a knob's, the compared one, and those of a variation or a table. */
   readonly #sweeps = new Map<MeasureSlot | 'knob', Sweep>()
-  /** Serializes requests, because starting or stopping a live run takes time. */
+  /** Serializes requests, because loading an area takes time. */
   readonly #requests = new CommandQueue()
-  readonly #shutdown = new AbortController()
 
   constructor(options: SessionOptions) {
     this.#options = options
@@ -71,7 +67,6 @@ export class Session {
 
   /** Ends the current run, the search and the sweeps. */
   async end(): Promise<void> {
-    this.#shutdown.abort()
     this.#search?.stop()
     await this.#requests.idle()
     for (const sweep of this.#sweeps.values()) sweep.stop()
@@ -98,7 +93,13 @@ export class Session {
       case 'trace':
         return this.#trace(request)
       case 'go-live':
-        return this.#goLive(request)
+      case 'attach':
+      case 'rename':
+      case 'link':
+      case 'end-live':
+      case 'conclude':
+      case 'save-history':
+        throw notLiveHere()
       case 'words':
         return this.#words(request)
       case 'find':
@@ -147,11 +148,11 @@ export class Session {
   }
 
   #welcome(): void {
-    const { library, send, goLive } = this.#options
+    const { library, send, live = false } = this.#options
     send({
       type: 'welcome',
       version: protocolVersion,
-      live: goLive !== undefined,
+      live,
       ...library.catalogue,
     })
   }
@@ -254,28 +255,6 @@ export class Session {
     const run = await trace(experiment)
     await this.#endRun()
     this.#run = new TracedRun({ experiment: id, run, request, send })
-  }
-
-  async #goLive(message: ToSession & { readonly type: 'go-live' }): Promise<void> {
-    const { goLive, send } = this.#options
-    const { nodes, settings, flaws, request } = message
-    const lab = await this.#labNamed(message.lab)
-    if (goLive === undefined || lab.live === undefined) {
-      throw refusal(
-        'not-live.here',
-        "No processes can be started from here. Start 'lockstep play' on your own machine.",
-      )
-    }
-    await this.#endRun()
-    this.#lab = lab
-    this.#run = await goLive(lab, {
-      nodes,
-      settings,
-      flaws,
-      request,
-      send,
-      signal: this.#shutdown.signal,
-    })
   }
 
   /** Validates an untrusted scenario, and loads its lab. */

@@ -79,6 +79,14 @@ function logChange(before: readonly LogRow[], after: readonly LogRow[]): Summary
   return rows.length === 0 && !isShorter ? undefined : { from, rows }
 }
 
+/** The newest rows of a log after a delta. */
+export function withLogChange(
+  log: readonly LogRow[],
+  { from, rows }: NonNullable<SummaryChange['log']>,
+): readonly LogRow[] {
+  return [...log.filter(({ index }) => index < from), ...rows].slice(-logRowsMax)
+}
+
 function isSameEntry(one: LogRow, other: LogRow): boolean {
   return one.index === other.index && one.epoch === other.epoch
 }

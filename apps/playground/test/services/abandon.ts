@@ -1,4 +1,4 @@
-import { makeLiveDirectory } from '../../src/session/live-directory.ts'
+import { makeLiveDirectory } from '../../src/live/directory.ts'
 
 /** Makes the directory of a live cluster, reports its path, and waits to be killed. */
 const { path } = await makeLiveDirectory()

@@ -9,10 +9,9 @@ import { connectControl } from '@lockstep/host'
 import type { Fault } from '@lockstep/process'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { readClusterFile } from '@lockstep/cluster'
-import { startLive } from '../../src/session/live.ts'
-import { makeLiveDirectory, removeAbandoned } from '../../src/session/live-directory.ts'
+import { makeLiveDirectory, removeAbandoned } from '../../src/live/directory.ts'
 import type { MemberChange } from '../../src/session/protocol.ts'
-import { Page } from '../session/page.ts'
+import { livePage } from './live-page.ts'
 
 const timeout = 240_000
 
@@ -34,7 +33,7 @@ describe('a live session', { timeout }, () => {
   })
 
   test('shows a cluster of processes as it shows a simulation, and leaves nothing behind', async () => {
-    const page = new Page({ goLive: startLive })
+    const page = livePage()
     const leads = (since: number) =>
       page.next('summaries', ({ changes }) =>
         changes.some(({ summary }) => summary.shape === 'double-ring' && summary.epoch > since),
@@ -100,7 +99,7 @@ describe('a live session', { timeout }, () => {
   })
 
   test('a page that leaves while its cluster starts leaves nothing behind', async () => {
-    const page = new Page({ goLive: startLive })
+    const page = livePage()
     page.ask({ type: 'go-live', lab: 'raft', nodes: 3 })
     await page.next('opened')
     await page.end()
@@ -126,7 +125,7 @@ describe('a live session', { timeout }, () => {
   })
 
   test('nodes come into a live session and leave it, and the page hears what came of each change', async () => {
-    const page = new Page({ goLive: startLive })
+    const page = livePage()
     const change = (what: MemberChange['do'], node: string) =>
       page.answer(page.ask({ type: 'members', change: { do: what, node } }))
     try {
@@ -188,7 +187,7 @@ describe('a live session', { timeout }, () => {
   })
 
   test('its services crash, and its clients pause and go on', async () => {
-    const page = new Page({ goLive: startLive })
+    const page = livePage()
     const apply = (fault: Fault) => page.answer(page.ask({ type: 'fault', at: 0, fault }))
     try {
       const answered = page.next('history', ({ operations }) => operations.length > 0)
@@ -210,7 +209,7 @@ describe('a live session', { timeout }, () => {
   })
 
   test('a change that waits is given up when the session ends', async () => {
-    const page = new Page({ goLive: startLive })
+    const page = livePage()
     page.ask({ type: 'go-live', lab: 'raft', nodes: 1 })
     await page.next('summaries', ({ changes }) =>
       changes.some(({ summary }) => summary.shape === 'double-ring'),

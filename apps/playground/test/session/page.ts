@@ -2,7 +2,8 @@ import type { TraceEvent } from '@lockstep/process'
 import { labs, tracedAreas, ways } from '../../src/areas.ts'
 import { type Library, libraryOf } from '../../src/session/library.ts'
 import type { FromSession, ToSession } from '../../src/session/protocol.ts'
-import { type GoLive, Session } from '../../src/session/session.ts'
+import type { Send } from '../../src/session/run.ts'
+import { Session } from '../../src/session/session.ts'
 
 export type SessionMessage<Type extends FromSession['type']> = Extract<FromSession, { type: Type }>
 
@@ -10,6 +11,12 @@ export type SessionMessage<Type extends FromSession['type']> = Extract<FromSessi
 export type HeldRow = Omit<TraceEvent, 'data' | 'row'>
 
 type Without<T> = T extends unknown ? Omit<T, 'request'> : never
+
+/** What a page talks to. */
+export interface Backend {
+  receive(request: ToSession): void
+  end(): Promise<void>
+}
 
 /** A headless page, which sends requests and stores the session's rows. */
 export class Page {
@@ -19,24 +26,23 @@ export class Page {
   judged: SessionMessage<'judged'> | undefined
   /** Rows that arrived out of order. */
   misplaced = 0
-  readonly #session: Session
+  readonly #session: Backend
   readonly #waiting = new Set<() => void>()
   #requests = 0
 
   /** `lens` may change a message of the session before it arrives. */
   constructor(
     options: {
-      readonly goLive?: GoLive
+      /** By default the page has a session of its own. */
+      readonly connect?: (send: Send) => Backend
       readonly library?: Library
       readonly lens?: (m: FromSession) => FromSession
     } = {},
   ) {
-    const { lens = (message) => message, ...rest } = options
-    this.#session = new Session({
-      library: libraryOf({ labs, tracedAreas }, ways),
-      send: (message) => this.#take(lens(structuredClone(message))),
-      ...rest,
-    })
+    const { lens = (message) => message, library = libraryOf({ labs, tracedAreas }, ways) } =
+      options
+    const send: Send = (message) => this.#take(lens(structuredClone(message)))
+    this.#session = options.connect?.(send) ?? new Session({ library, send })
   }
 
   /** Sends a request and returns its number. */

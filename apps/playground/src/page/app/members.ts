@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/process'
-import { liveNodesMax, type MemberChange } from '../../session/protocol.ts'
+import { liveLimits } from '../../session/live-protocol.ts'
+import type { MemberChange } from '../../session/protocol.ts'
 import type { Run } from '../run/run.ts'
 import { texts } from '../texts.ts'
 import type { Model } from './model.ts'
@@ -14,7 +15,7 @@ export interface MemberAction {
 export function joiningNode(model: Model): NodeId | undefined {
   const run = model.run()
   if (run === undefined) return undefined
-  const isFull = run.header.world === 'live' && run.nodesAt(run.length).length >= liveNodesMax
+  const isFull = run.header.world === 'live' && run.nodesAt(run.length).length >= liveLimits.nodes
   return isFull ? undefined : run.next
 }
 

@@ -109,6 +109,10 @@ export class Recording {
         if (this.#run !== undefined) this.#run.operations = message.operations
         this.#notifySoon()
         break
+      case 'clients':
+        if (this.#run !== undefined)
+          this.#run.header = { ...this.#run.header, clients: message.clients }
+        break
       case 'judged':
         this.#notify()
         this.#setJudged(message)
@@ -124,6 +128,15 @@ export class Recording {
         this.#advanceHead(message.at)
         break
       case 'welcome':
+      case 'ready':
+      case 'links':
+      case 'audience':
+      case 'identity':
+      case 'actions':
+      case 'attached':
+      case 'detached':
+      case 'keyframe':
+      case 'operations':
       case 'views':
       case 'words':
       case 'searching':

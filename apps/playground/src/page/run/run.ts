@@ -8,6 +8,7 @@ import type {
   SummaryChange,
 } from '../../session/protocol.ts'
 import type { Editing } from '../../session/experiment-protocol.ts'
+import { withLogChange } from '../../session/summary-tracker.ts'
 import type { SystemOutline } from '../../session/system.ts'
 import { Changes, ChangesByKey } from './changes.ts'
 import { ClientOperations } from './client-operations.ts'
@@ -16,9 +17,6 @@ import { Pace } from './pace.ts'
 import { type NodeStatus, States } from './states.ts'
 import type { Track } from './track.ts'
 import { Trace } from './trace.ts'
-
-/** The maximum number of entries shown per log. */
-const logRowsMax = 60
 
 /** The session's description of a new run. */
 export interface RunHeader {
@@ -160,9 +158,8 @@ export class Run implements Track {
       overwriteFrom(this.summaries.of(node), row, summary)
       if (log !== undefined) {
         const logs = this.logs.of(node)
-        logs.truncate(row)
-        const kept = (logs.values.at(-1) ?? []).filter(({ index }) => index < log.from)
-        logs.record(row, [...kept, ...log.rows].slice(-logRowsMax))
+        // Several deltas may have the same row, and each builds on the one before it.
+        overwriteFrom(logs, row, withLogChange(logs.after(row) ?? [], log))
       }
       if (board !== undefined) overwriteFrom(this.boards.of(node), row, board)
       if (portrait !== undefined) this.#addPortrait(node, row, portrait)

@@ -1,7 +1,8 @@
 import { Administrator, type AdministratorOptions } from '@lockstep/cluster'
 import type { NodeId, WordedFact } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
-import { liveNodesMax, type MemberChange } from './protocol.ts'
+import { liveLimits } from '../session/live-protocol.ts'
+import type { MemberChange } from '../session/protocol.ts'
 
 export interface LiveMembersOptions extends Omit<AdministratorOptions, 'id' | 'onExchange'> {
   /** Microseconds. */
@@ -36,9 +37,9 @@ export class LiveMembers {
   /** Applies a change and describes the result. Throws a `Refusal` that says how to fix the problem. */
   async change({ do: what, node }: MemberChange): Promise<WordedFact> {
     const { nodes } = this.#options.cluster
-    if (what === 'add' && !nodes.includes(node) && nodes.length >= liveNodesMax) {
+    if (what === 'add' && !nodes.includes(node) && nodes.length >= liveLimits.nodes) {
       throw refusal('too-many.nodes', '{n} nodes are the most here. Remove one first.', {
-        n: liveNodesMax,
+        n: liveLimits.nodes,
       })
     }
     const say = what === 'add' && nodes.includes(node) ? 'members.add-again' : `members.${what}`

@@ -1,5 +1,5 @@
 import type { GatewayStatus } from '@lockstep/cluster'
-import type { FromSession } from './protocol.ts'
+import type { FromSession } from '../session/protocol.ts'
 
 /** Sends the page a live cluster's gateway endpoints and external client activity whenever they change. */
 export class LiveGateway {

@@ -2,8 +2,8 @@ import type { NodeState } from '@lockstep/host'
 import type { NodeId } from '@lockstep/process'
 import type { Lab } from '@lockstep/sim'
 import type { Cluster } from '@lockstep/cluster'
-import type { NodeView, SummaryChange } from './protocol.ts'
-import { SummaryTracker } from './summary-tracker.ts'
+import type { NodeView, SummaryChange } from '../session/protocol.ts'
+import { SummaryTracker } from '../session/summary-tracker.ts'
 
 interface NodeSample {
   /** Microseconds since 1970. */

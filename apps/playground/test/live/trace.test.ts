@@ -1,7 +1,7 @@
 import { fc } from '@fast-check/vitest'
 import type { TraceEvent } from '@lockstep/process'
 import { describe, expect, test } from 'vitest'
-import { type LiveEvent, LiveTrace } from '../../src/session/live-trace.ts'
+import { type LiveEvent, LiveTrace } from '../../src/live/trace.ts'
 
 interface Message {
   readonly from: number

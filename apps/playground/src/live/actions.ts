@@ -1,0 +1,90 @@
+import { faultText, outcomeText } from '@lockstep/cluster'
+import type { Fault, NodeId, WordedFact } from '@lockstep/process'
+import { refusal } from '@lockstep/process/internal'
+import { faultReport } from '@lockstep/sim/internal'
+import { faultFact, localizedMessage, translatedBy } from '../session/localized-message.ts'
+import type { FromSession, MemberChange, ToSession } from '../session/protocol.ts'
+import { parseLine } from '../session/run.ts'
+import type { LiveMembers } from './members.ts'
+import type { LivePeople } from './people.ts'
+import type { LiveWorld } from './world.ts'
+
+const faultsMax = 1_000
+
+type ActionRequest = Extract<ToSession, { readonly type: 'fault' | 'operate' | 'members' }>
+
+/** Carries out what people do to a live cluster, and records who did it. */
+export class LiveActions {
+  readonly #world: LiveWorld
+  readonly #people: LivePeople
+  readonly #members: LiveMembers | undefined
+  #faultsSinceHeal = 0
+
+  constructor(world: LiveWorld, people: LivePeople, members: LiveMembers | undefined) {
+    this.#world = world
+    this.#people = people
+    this.#members = members
+  }
+
+  /** Resolves with the response. Throws a `Refusal`. */
+  async handle(asked: ActionRequest, by: NodeId): Promise<FromSession> {
+    const fact = await this.#carryOut(asked, by)
+    const message = localizedMessage(fact.text, fact, this.#world.lab.words.zh)
+    return { type: 'done', request: asked.request, ...message }
+  }
+
+  #carryOut(asked: ActionRequest, by: NodeId): Promise<WordedFact> {
+    if (asked.type === 'fault') return this.#fault(asked.fault, by)
+    if (asked.type === 'operate') return this.#operate(asked.line, by)
+    return this.#changeMembers(asked.change, by)
+  }
+
+  async #fault(fault: Fault, by: NodeId): Promise<WordedFact> {
+    this.#check(fault)
+    const applied = await this.#world.faults.apply(fault)
+    this.#faultsSinceHeal = fault.do === 'heal' ? 0 : this.#faultsSinceHeal + 1
+    this.#people.caused(by, faultReport(applied))
+    return { ...faultFact(applied), text: faultText(applied) }
+  }
+
+  /** The supervisor keeps every fault until the heal, and accepts any name as the end of a link. */
+  #check(fault: Fault): void {
+    const { cluster, clients } = this.#world
+    if (fault.do !== 'heal' && this.#faultsSinceHeal >= faultsMax) {
+      throw refusal('too-many.faults', '{n} faults since the last heal are the most. Heal first.', {
+        n: faultsMax,
+      })
+    }
+    const ids = cluster.nodes
+    const id = ('to' in fault ? [fault.from, fault.to] : []).find(
+      (end) => !end.startsWith('@') && !ids.includes(end) && clients.find(end) === undefined,
+    )
+    if (id !== undefined)
+      throw refusal('cluster.no-node', 'There is no node {id}; there are {ids}.', { id, ids })
+  }
+
+  async #operate(line: string, by: NodeId): Promise<WordedFact> {
+    const { lab, clients } = this.#world
+    const { views, words } = lab
+    const op = parseLine(lab, line, clients.get(by).client.nodes)
+    const outcome = await clients.operate(by, op)
+    const text = outcomeText(views, op, outcome)
+    const value = outcome.type === 'ok' ? [outcome.value] : []
+    const what = views.reportOperation?.(op, ...value) ?? views.operation(op, ...value)
+    this.#people.did(by, outcome.type === 'ok' ? what : { say: `action-${outcome.type}`, what })
+    if (outcome.type === 'ok') return { say: 'operation.done', text }
+    const why = outcome.fact ?? translatedBy(words.zh, outcome.why) ?? outcome.why
+    throw refusal(outcome.type === 'fail' ? 'not-done' : 'unknown.outcome', '{text}', { text, why })
+  }
+
+  async #changeMembers(change: MemberChange, by: NodeId): Promise<WordedFact> {
+    if (this.#members === undefined) {
+      throw refusal('fixed', "The nodes of '{lab}' are fixed from its start.", {
+        lab: this.#world.lab.name,
+      })
+    }
+    const fact = await this.#members.change(change)
+    this.#people.caused(by, faultReport(change))
+    return fact
+  }
+}

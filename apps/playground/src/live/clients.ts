@@ -1,0 +1,128 @@
+import { type Cluster, ClusterClient, LiveHistory, type Outcome } from '@lockstep/cluster'
+import { CommandQueue } from '@lockstep/patterns/behavioral/command-queue'
+import type { HistoryEvent, NodeId, Recorder } from '@lockstep/process'
+import { refusal } from '@lockstep/process/internal'
+import type { Lab, ResolvedScenario } from '@lockstep/sim'
+import type { LiveFeed } from './feed.ts'
+
+/** The checkers need the whole history, so a run takes no more operations than this, beside its final reads. */
+export const operationsMax = 100_000
+
+/** The connection details of a live cluster. */
+export interface ClusterAccess {
+  readonly cluster: Cluster
+  readonly name: string
+  readonly secret: string
+}
+
+export interface LiveClientsOptions extends ClusterAccess {
+  readonly lab: Lab
+  readonly scenario: ResolvedScenario
+  readonly feed: LiveFeed
+  /** Called when a client is used for the first time. */
+  readonly onJoin: (id: NodeId) => void
+  readonly onEvent: (event: HistoryEvent) => void
+}
+
+/** A client with its recorder, which renames it after an indeterminate operation. */
+interface Member {
+  readonly client: ClusterClient
+  readonly record: Recorder
+  readonly operations: CommandQueue
+}
+
+/** The clients of a live run, and the history of them all. Each connects when it is first used. */
+export class LiveClients {
+  readonly history: LiveHistory
+  readonly #options: LiveClientsOptions
+  readonly #members = new Map<NodeId, Member>()
+  #invoked = 0
+
+  constructor(options: LiveClientsOptions) {
+    const { feed, onEvent } = options
+    this.#options = options
+    this.history = new LiveHistory(
+      () => feed.now(),
+      (event) => {
+        const { type: kind, at, client, id } = event
+        const data = 'op' in event ? event.op : 'value' in event ? event.value : event.why
+        if (kind === 'invoke') this.#invoked++
+        feed.record({ at: at + feed.startedAt, kind, node: client, value: id, data })
+        onEvent(event)
+      },
+    )
+  }
+
+  /** Whether the history has reached `operationsMax`. */
+  get isFull(): boolean {
+    return this.#invoked >= operationsMax
+  }
+
+  /** The client of that name, if it has been used. */
+  find(id: NodeId): ClusterClient | undefined {
+    return this.#members.get(id)?.client
+  }
+
+  /** The client of that name, and its recorder. */
+  get(id: NodeId): Pick<Member, 'client' | 'record'> {
+    return this.#member(id)
+  }
+
+  /** Runs an operation after the client's earlier ones. Throws a `Refusal` if the history is full. */
+  async operate(id: NodeId, op: unknown): Promise<Outcome> {
+    if (this.isFull) {
+      throw refusal('history-full', 'A live run takes {n} operations. Start another one.', {
+        n: operationsMax,
+      })
+    }
+    const { client, record, operations } = this.#member(id)
+    return operations.run(() => client.operate(op, record))
+  }
+
+  /** Resolves when the operations that were given to `operate` have ended. Those of a paused client do not. */
+  async idle(): Promise<void> {
+    await Promise.all([...this.#members.values()].map(({ operations }) => operations.idle()))
+  }
+
+  /** Undoes the faults of every client. */
+  heal(): void {
+    for (const { client } of this.#members.values()) client.heal()
+  }
+
+  /** Gives the clients the nodes' current addresses. */
+  updateAddresses(): void {
+    for (const { client } of this.#members.values()) client.setNodes(this.#options.cluster.urls)
+  }
+
+  /** Disconnects a client for good, once its operations have ended. */
+  async dismiss(id: NodeId): Promise<void> {
+    const member = this.#members.get(id)
+    member?.client.heal()
+    await member?.operations.idle()
+    this.#members.delete(id)
+    await member?.client.close()
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.#members.values()].map(({ client }) => client.close()))
+  }
+
+  #member(id: NodeId): Member {
+    const known = this.#members.get(id)
+    if (known !== undefined) return known
+    const { lab, scenario, cluster, name, secret, feed, onJoin } = this.#options
+    const client = new ClusterClient({
+      lab,
+      scenario,
+      cluster: name,
+      id,
+      nodes: cluster.urls,
+      secret,
+      onExchange: (exchange) => feed.exchange(id, exchange),
+    })
+    const member = { client, record: this.history.recorder(id), operations: new CommandQueue() }
+    this.#members.set(id, member)
+    onJoin(id)
+    return member
+  }
+}

@@ -1,0 +1,114 @@
+import type { Exchange } from '@lockstep/cluster'
+import type { HostEvent } from '@lockstep/host'
+import type { Fact, NodeId, TraceEvent } from '@lockstep/process'
+import type { Lab } from '@lockstep/sim'
+import { RowsBuilder } from '../session/rows.ts'
+import type { Send } from '../session/run.ts'
+import { microseconds } from './clock.ts'
+import { LiveTrace } from './trace.ts'
+
+/** How long the trace waits for a send event that is reported late. */
+const sendTimeoutMs = 3_000
+/** The newest events are kept, in case a page asks for their messages. */
+const eventsMax = 50_000
+
+/** A sentence of the event list that no row has of its own. */
+interface Note {
+  readonly text: string
+  readonly fact: Fact
+}
+
+/** Turns the reports of a live cluster's processes and clients into the rows that pages get. */
+export class LiveFeed {
+  /** Microseconds since 1970. */
+  readonly startedAt: number = microseconds()
+  /** Sends a message to every page of the run. */
+  readonly send: Send
+  /** How often each coverage mark was reached. */
+  readonly marks: Map<string, number> = new Map()
+  readonly #lab: Lab
+  readonly #rows: RowsBuilder
+  readonly #trace: LiveTrace
+  readonly #events = new Map<number, TraceEvent>()
+  readonly #notes: (Note & { readonly at: number })[] = []
+
+  constructor(lab: Lab, send: Send) {
+    this.#lab = lab
+    this.send = send
+    this.#rows = new RowsBuilder(lab.views, 0)
+    this.#trace = new LiveTrace(this.startedAt, (event) => this.#onRow(event))
+  }
+
+  /** The number of rows so far. */
+  get length(): number {
+    return this.#trace.length
+  }
+
+  /** Microseconds since the run began. */
+  now(): number {
+    return microseconds() - this.startedAt
+  }
+
+  /** The event of a row, unless it is too old. */
+  event(row: number): TraceEvent | undefined {
+    return this.#events.get(row)
+  }
+
+  /** Records an event that happens now, in the supervisor or in one of its clients. */
+  record(event: Partial<TraceEvent> & Pick<TraceEvent, 'kind' | 'node'>): void {
+    const whole = { at: microseconds(), peer: undefined, name: '', value: 0, ...event }
+    this.#trace.add(`${event.node} here`, [{ ...whole, row: -1, cause: -1 }])
+  }
+
+  /** Records a message that a client sent, received or gave up. */
+  exchange(id: NodeId, { kind, peer, name, number, reason, data }: Exchange): void {
+    const fields = kind === 'drop' ? { value: reason, data: number } : { value: number, data }
+    this.record({ kind, node: id, peer, name, ...fields })
+  }
+
+  /** Adds a sentence to the event list. It goes to the next row that has no other. */
+  note(note: Note): void {
+    this.#notes.push({ ...note, at: this.now() })
+  }
+
+  began(id: NodeId, incarnation: number): void {
+    this.#trace.began(id)
+    this.record({ kind: 'start', node: id, value: incarnation })
+  }
+
+  ended(id: NodeId, isOrderly: boolean): void {
+    this.#trace.ended(id)
+    this.record({ kind: 'crash', node: id, name: isOrderly ? 'stopped' : '' })
+  }
+
+  /** Takes the events of a process. It numbers each reply by its request id, the only id that the client knows. */
+  report(id: NodeId, events: readonly HostEvent[]): void {
+    this.#trace.add(
+      id,
+      events.map((event) => {
+        const re = event.kind === 'send' ? replyTo(event.data) : undefined
+        return re === undefined ? event : { ...event, value: re }
+      }),
+    )
+  }
+
+  /** Sends the rows from before an instant, in microseconds since 1970. */
+  flush(until: number): void {
+    this.#trace.flush(until, microseconds() - sendTimeoutMs * 1000)
+    if (this.#rows.length > 0) this.send({ type: 'rows', rows: this.#rows.take() })
+  }
+
+  #onRow(event: TraceEvent): void {
+    const isDue = (this.#notes[0]?.at ?? Number.POSITIVE_INFINITY) <= event.at
+    const isFree = isDue && this.#lab.views.sentence(event) === undefined
+    this.#rows.add(event, isFree ? this.#notes.shift() : undefined)
+    if (event.kind === 'mark') this.marks.set(event.name, (this.marks.get(event.name) ?? 0) + 1)
+    this.#events.set(event.row, event)
+    this.#events.delete(event.row - eventsMax)
+  }
+}
+
+function replyTo(data: unknown): number | undefined {
+  if (typeof data !== 'object' || data === null || !('re' in data)) return undefined
+  return typeof data.re === 'number' ? data.re : undefined
+}

@@ -1,0 +1,118 @@
+import type { Fact, NodeId } from '@lockstep/process'
+import {
+  commonName,
+  type Lab,
+  type Label,
+  personId,
+  type ResolvedScenario,
+  Speaker,
+} from '@lockstep/sim'
+import type { ActionCard } from '../session/live-protocol.ts'
+import type { RunVocabulary } from '../session/protocol.ts'
+import { vocabularyOf } from '../session/vocabulary.ts'
+import type { LiveFeed } from './feed.ts'
+
+const actionsMax = 30
+/** A class acts many times a second, and every page gets the whole list. */
+const actionsEveryMs = 250
+
+const sentences = {
+  en: {
+    'caused-by': '{what}, caused by {@by}',
+    'guest-name': 'Guest {number}',
+    'host-name': 'Host',
+    'action-fail': '{what} (not done)',
+    'action-info': '{what} (outcome unknown)',
+  },
+  zh: {
+    'caused-by': '{what}（{@by} 的操作）',
+    'guest-name': '访客 {number}',
+    'host-name': '主持人',
+    'action-fail': '{what}（没有执行）',
+    'action-info': '{what}（结果未知）',
+  },
+}
+
+/** The clients of a live run by name, and what the people among them did. */
+export class LivePeople {
+  /** The names and sentences that the run begins with. */
+  readonly vocabulary: RunVocabulary
+  readonly #lab: Lab
+  readonly #scenario: ResolvedScenario
+  readonly #feed: LiveFeed
+  readonly #clients = new Set([personId])
+  readonly #chosenNames = new Map<NodeId, string>()
+  readonly #actions: ActionCard[] = []
+  #areNamesStale = false
+  #areActionsStale = false
+  #dueMs = 0
+
+  constructor(lab: Lab, scenario: ResolvedScenario, nodes: readonly NodeId[], feed: LiveFeed) {
+    this.#lab = lab
+    this.#scenario = scenario
+    this.#feed = feed
+    const { names, sentences: own } = vocabularyOf(lab, scenario, [...nodes, personId])
+    this.vocabulary = {
+      names,
+      sentences: { en: { ...own.en, ...sentences.en }, zh: { ...own.zh, ...sentences.zh } },
+    }
+  }
+
+  /** Makes a client known to the pages. */
+  join(id: NodeId): void {
+    this.#clients.add(id)
+    this.#sendClients()
+  }
+
+  rename(id: NodeId, name: string): void {
+    this.#chosenNames.set(id, name)
+    this.#areNamesStale = true
+  }
+
+  /** Records a fault or a membership change of a person. The event list says who caused it. */
+  caused(by: NodeId, what: Fact): void {
+    this.did(by, what)
+    const names = new Map([...this.vocabulary.names, ...this.#names()])
+    const english = new Speaker({ sentences: this.vocabulary.sentences.en, names })
+    this.#feed.note(english.stated({ say: 'caused-by', what, by }))
+  }
+
+  /** Records an action of a person. */
+  did(by: NodeId, what: Label): void {
+    this.#areNamesStale ||= !this.#clients.has(by) && !this.#chosenNames.has(by)
+    this.#actions.push({ at: this.#feed.now(), by, what })
+    this.#actions.splice(0, this.#actions.length - actionsMax)
+    this.#areActionsStale = true
+  }
+
+  tick(): void {
+    if (this.#areNamesStale) this.#sendClients()
+    if (!this.#areActionsStale || performance.now() < this.#dueMs) return
+    this.#areActionsStale = false
+    this.#dueMs = performance.now() + actionsEveryMs
+    this.#feed.send({ type: 'actions', actions: this.#actions })
+  }
+
+  #sendClients(): void {
+    this.#areNamesStale = false
+    this.#feed.send({ type: 'clients', clients: [...this.#clients], names: this.#names() })
+  }
+
+  #names(): RunVocabulary['names'] {
+    const ids = [
+      ...this.#clients,
+      ...this.#chosenNames.keys(),
+      ...this.#actions.map(({ by }) => by),
+    ]
+    return [...new Set(ids)].map((id) => [id, this.#nameOf(id)])
+  }
+
+  /** A chosen name comes with the guest's number, so that nobody can pass for the host, a node or another guest. */
+  #nameOf(id: NodeId): Label {
+    const number = /^g(\d+)$/.exec(id)?.[1]
+    const chosen = this.#chosenNames.get(id)
+    if (number === undefined)
+      return this.#lab.views.name?.(id, this.#scenario) ?? commonName(id) ?? id
+    return chosen === undefined ? { say: 'guest-name', number } : `${chosen} #${number}`
+  }
+}

@@ -1,0 +1,297 @@
+/**
+ * A live run. From the reports of OS processes it makes the same rows, summaries, histories and verdicts as a
+ * simulation does.
+ */
+import { type Change, Cluster, serversOf } from '@lockstep/cluster'
+import { type NodeId, unreachable } from '@lockstep/process'
+import { refusal } from '@lockstep/process/internal'
+import { encodeLink, type Lab, labFor, personId } from '@lockstep/sim'
+import { gateways } from '../node/gateways.ts'
+import { nodeProgram } from '../node/program.ts'
+import type { LiveSource } from '../session/live-protocol.ts'
+import type { LiveVerdictRequest } from '../session/live-verdict-protocol.ts'
+import { errorResponse } from '../session/localized-message.ts'
+import type { FromSession } from '../session/protocol.ts'
+import type { RunRequest, Send } from '../session/run.ts'
+import { systemOf, withNamedRules } from '../session/system.ts'
+import { describeStep } from '../session/vocabulary.ts'
+import { LiveActions } from './actions.ts'
+import { LiveChecker } from './checker.ts'
+import { type ClusterAccess, LiveClients } from './clients.ts'
+import { microseconds } from './clock.ts'
+import { type LiveDirectory, makeLiveDirectory } from './directory.ts'
+import { LiveDriver } from './driver.ts'
+import { LiveFaults } from './faults.ts'
+import { LiveFeed } from './feed.ts'
+import { LiveGateway } from './gateway.ts'
+import { LiveInspector } from './inspector.ts'
+import { LiveMembers } from './members.ts'
+import { LiveOperations } from './operations.ts'
+import { LivePeople } from './people.ts'
+import { type LivePlan, planLive } from './plan.ts'
+import type { LiveWorld } from './world.ts'
+
+/** The grace period for processes to report their events. */
+const lateMs = 150
+const flushEveryMs = 50
+
+/** A request that a live run answers. */
+export type LiveRunRequest = RunRequest | LiveVerdictRequest
+
+export interface LiveRunOptions {
+  readonly lab: Lab
+  readonly source: LiveSource
+  /** The file from which the nodes load a lab that is not an area. */
+  readonly labFile?: string | undefined
+  /** Sends a message to every page of the run. */
+  readonly send: Send
+}
+
+/** The parts of a run whose cluster has started. */
+interface Running {
+  readonly world: LiveWorld
+  readonly inspector: LiveInspector
+  readonly driver: LiveDriver
+  readonly checker: LiveChecker
+  readonly actions: LiveActions
+  readonly members: LiveMembers | undefined
+}
+
+/** A cluster of a lab in a temporary directory, with clients that keep it busy. */
+export class LiveRun {
+  readonly #options: LiveRunOptions
+  readonly #lab: Lab
+  readonly #plan: LivePlan
+  readonly #nodes: readonly NodeId[]
+  readonly #feed: LiveFeed
+  readonly #people: LivePeople
+  readonly #operations: LiveOperations
+  readonly #gateway: LiveGateway
+  readonly #shutdown = new AbortController()
+  /** The nodes whose processes run, while the cluster starts. */
+  readonly #ready: NodeId[] = []
+  #begun: Promise<void> = Promise.resolve()
+  #directory: LiveDirectory | undefined
+  #cluster: Cluster | undefined
+  #running: Running | undefined
+  #ticking: NodeJS.Timeout | undefined
+
+  /** Throws if the lab cannot run the source live. */
+  constructor(options: LiveRunOptions) {
+    const { lab, source, send } = options
+    this.#options = options
+    this.#plan = planLive(lab, source)
+    const { scenario } = this.#plan
+    this.#lab = withNamedRules(labFor(lab, scenario))
+    this.#nodes = serversOf(this.#lab, scenario).map(({ id }) => id)
+    this.#feed = new LiveFeed(this.#lab, send)
+    this.#people = new LivePeople(this.#lab, scenario, this.#nodes, this.#feed)
+    this.#operations = new LiveOperations(this.#lab, send)
+    this.#gateway = new LiveGateway(this.#feed.startedAt, send)
+  }
+
+  /** Sends `opened`, and resolves when all processes run. Call `end` also if it rejects. */
+  begin(): Promise<void> {
+    const lab = this.#lab
+    const { scenario } = this.#plan
+    const next = lab.live?.membership?.next(this.#nodes)
+    this.#feed.send({
+      type: 'opened',
+      request: 0,
+      world: 'live',
+      scenario,
+      link: encodeLink(scenario),
+      nodes: this.#nodes,
+      clients: [personId],
+      epoch: lab.views.legend.epoch,
+      speech: this.#people.vocabulary,
+      ...systemOf(lab, scenario),
+      ...(next === undefined ? {} : { next }),
+      fromRow: 0,
+    })
+    this.#begun = this.#start()
+    return this.#begun
+  }
+
+  /** Resolves with the response to a request. `by` is the client of the person who sent it. */
+  async handle(request: LiveRunRequest, by: NodeId): Promise<FromSession> {
+    try {
+      return await this.#respond(request, by)
+    } catch (error) {
+      return errorResponse(error, request.request, this.#lab.words.zh)
+    }
+  }
+
+  rename(guest: NodeId, name: string): void {
+    this.#people.rename(guest, name)
+  }
+
+  /** Disconnects the client of a guest whose link was withdrawn. */
+  async dismiss(guest: NodeId): Promise<void> {
+    await this.#running?.world.clients.dismiss(guest)
+  }
+
+  /** Stops everything that the run started, also while it starts, and deletes its data. */
+  async end(): Promise<void> {
+    this.#shutdown.abort()
+    await Promise.allSettled([this.#begun])
+    clearInterval(this.#ticking)
+    this.#running?.driver.stop()
+    this.#running?.inspector.end()
+    await this.#running?.members?.end()
+    await this.#running?.world.clients.close()
+    await this.#cluster?.stop()
+    await this.#directory?.remove()
+  }
+
+  async #start(): Promise<void> {
+    const lab = this.#lab
+    const { scenario } = this.#plan
+    this.#directory = await makeLiveDirectory()
+    const { path: directory, secret } = this.#directory
+    const name = `live-${process.pid}`
+    const cluster = await Cluster.start({
+      program: nodeProgram(this.#options.labFile ?? lab.name),
+      lab,
+      cluster: name,
+      nodes: scenario.nodes,
+      settings: { ...scenario.config },
+      flaws: scenario.flaws,
+      directory,
+      secret,
+      gatewayPort: gateways.has(lab.name) ? 0 : undefined,
+      signal: this.#shutdown.signal,
+      onChange: (change) => this.#onChange(change),
+    })
+    this.#cluster = cluster
+    this.#feed.send({ type: 'starting', ready: this.#nodes })
+    const running = this.#partsOf({ cluster, name, secret: secret.text })
+    this.#running = running
+    running.world.clients.get(personId)
+    running.driver.start()
+    this.#ticking = setInterval(() => this.#tick(running), flushEveryMs)
+  }
+
+  #partsOf(access: ClusterAccess): Running {
+    const lab = this.#lab
+    const feed = this.#feed
+    const { cluster } = access
+    const clients = new LiveClients({
+      ...access,
+      lab,
+      scenario: this.#plan.scenario,
+      feed,
+      onJoin: (id) => this.#people.join(id),
+      onEvent: (event) => this.#operations.add(event),
+    })
+    const faults = new LiveFaults({ lab, cluster, clients, feed })
+    const world = { lab, cluster, clients, faults, feed }
+    const driver = new LiveDriver(world, this.#plan)
+    const members =
+      lab.live?.membership &&
+      new LiveMembers({
+        ...access,
+        lab,
+        now: microseconds,
+        onExchange: (id, exchange) => feed.exchange(id, exchange),
+      })
+    return {
+      world,
+      driver,
+      members,
+      inspector: new LiveInspector(cluster, lab, feed.startedAt),
+      checker: new LiveChecker(world, driver),
+      actions: new LiveActions(world, this.#people, members),
+    }
+  }
+
+  async #respond(asked: LiveRunRequest, by: NodeId): Promise<FromSession> {
+    const { request } = asked
+    switch (asked.type) {
+      case 'fault':
+      case 'operate':
+      case 'members':
+        this.#started().checker.beforeAction()
+        return this.#started().actions.handle(asked, by)
+      case 'conclude':
+      case 'save-history':
+      case 'figures':
+        return this.#started().checker.handle(asked)
+      case 'undo':
+      case 'redo':
+        throw refusal(`not-live.${asked.type}`, `A live cluster cannot ${asked.type} anything.`)
+      case 'edit':
+      case 'form':
+        throw refusal('not-live.edit', 'A live cluster has no scenario to edit. Simulate it first.')
+      case 'look': {
+        const nodes = (await this.#running?.inspector.views()) ?? []
+        return { type: 'views', request, step: this.#feed.length, nodes }
+      }
+      case 'tell':
+        return this.#describeStep(request, asked.row)
+      case 'message':
+        return this.#message(request, asked.row)
+      default:
+        return unreachable(asked)
+    }
+  }
+
+  #describeStep(request: number, row: number): FromSession {
+    const event = this.#feed.event(row)
+    if (event === undefined)
+      throw refusal('no-step.old', 'Row {row} is from too long ago.', { row })
+    const data = event.kind === 'deliver' ? this.#feed.event(event.cause)?.data : event.data
+    return { type: 'told', request, row, ...describeStep(this.#lab, [{ ...event, data }]) }
+  }
+
+  #message(request: number, row: number): FromSession {
+    const event = this.#feed.event(row)
+    const message = event?.kind === 'send' ? event.data : undefined
+    if (message !== undefined) return { type: 'message', request, row, message }
+    throw refusal('no-message.old', 'Row {row} carries no message, or one from too long ago.', {
+      row,
+    })
+  }
+
+  #started(): Running {
+    if (this.#running !== undefined) return this.#running
+    throw refusal('not-ready', 'The cluster is starting. Try again in a moment.')
+  }
+
+  #onChange(change: Change): void {
+    const { id, type } = change
+    const feed = this.#feed
+    if (type === 'up') {
+      feed.began(id, change.control.incarnation)
+      if (this.#cluster === undefined) {
+        this.#ready.push(id)
+        feed.send({ type: 'starting', ready: [...this.#ready] })
+      }
+      change.control.onEvents((events) => {
+        feed.report(id, events)
+        this.#running?.inspector.changed(id)
+      })
+    } else if (type === 'down') feed.ended(id, change.ended.isOrderly)
+    else if (type !== 'removed')
+      feed.record({ kind: type === 'paused' ? 'pause' : 'resume', node: id })
+    if (type !== 'up' && type !== 'removed') return
+    this.#running?.world.clients.updateAddresses()
+    this.#running?.members?.changed()
+  }
+
+  #tick({ world, inspector, checker, members }: Running): void {
+    const feed = this.#feed
+    const until = microseconds() - lateMs * 1000
+    this.#people.tick()
+    feed.flush(until)
+    for (const nodes of members?.take(until) ?? []) {
+      const next = this.#lab.live?.membership?.next(nodes)
+      feed.send({ type: 'nodes', row: feed.length, nodes, ...(next === undefined ? {} : { next }) })
+    }
+    const changes = inspector.take(until, feed.length)
+    if (changes.length > 0) feed.send({ type: 'summaries', fromRow: changes[0]?.row ?? 0, changes })
+    this.#operations.tick()
+    this.#gateway.tick(world.cluster.gateway)
+    checker.tick()
+  }
+}
