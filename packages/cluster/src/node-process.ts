@@ -4,6 +4,7 @@ import type { NodeId } from '@lockstep/process'
 import { endsWithin, withDeadline } from '@lockstep/process/async'
 import type { OutsideReport } from './outside-clients.ts'
 import { exitCodeOfRefusal } from './refusal.ts'
+import { startResumer } from './resumer.ts'
 import { exitCodeOfSignal } from './signals.ts'
 import {
   clusterStopMessage,
@@ -98,7 +99,8 @@ export async function startNodeProcess(
     [...nodeFlags, ...nodeArgs, file, ...args, encodeNodeOptions(options)],
     { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] },
   )
-  const ended = exitOf(child)
+  let endResumer: (() => Promise<void>) | undefined
+  const ended = exitOf(child).finally(() => endResumer?.())
   const abort = (): void => void child.kill('SIGKILL')
   signal?.addEventListener('abort', abort)
   const listening = await untilListening(child, ended, id).finally(() =>
@@ -127,7 +129,10 @@ export async function startNodeProcess(
       void child.on('message', (message) => {
         if (isReportMessage(message)) listener(message.report)
       }),
-    signal: (name) => void child.kill(name),
+    signal: (name) => {
+      if (name === 'SIGSTOP') endResumer ??= startResumer(pid)
+      child.kill(name)
+    },
     stop: () => finish(() => (hasSignals() ? child.kill('SIGTERM') : send(stopMessage))),
     end: () => finish(() => send(clusterStopMessage)),
   }

@@ -89,7 +89,6 @@ export async function runNode(
     checkOptions(options, rules)
     return run(lab, options, terminalUser(), gateway)
   }
-  const supervisorPid = process.ppid
   try {
     await run(lab, parseNodeOptions(process.argv.at(-1)), supervisor(), gateway)
   } catch (error) {
@@ -99,16 +98,7 @@ export async function runNode(
   } finally {
     // An open channel would keep the process alive, and the supervisor would wait for its exit.
     if (process.connected) process.disconnect()
-    if (process.ppid !== supervisorPid) wakeOthers()
   }
-}
-
-/**
- * Resumes a dead supervisor's paused nodes, so that they notice and exit too. They share this process group,
- * and SIGCONT has no effect on a running process.
- */
-function wakeOthers(): void {
-  process.kill(0, 'SIGCONT')
 }
 
 function terminalUser(): Operator {

@@ -4,10 +4,10 @@ import { Cluster, lastLines } from '../../src/index.ts'
 import { lab } from '../counter.ts'
 
 /**
- * Supervises a cluster of three nodes in the directory of its argument, and pauses one of them when
- * the others are connected to it. Then it tells their process ids, and waits to be killed.
+ * Supervises a cluster of three nodes in the directory of its first argument, and pauses those that
+ * the others name once they are connected. Then it tells their process ids, and waits to be killed.
  */
-const [directory = ''] = process.argv.slice(2)
+const [directory = '', ...paused] = process.argv.slice(2)
 const cluster = await Cluster.start({
   program: { file: fileURLToPath(new URL('../counter-node.ts', import.meta.url)) },
   lab,
@@ -20,6 +20,6 @@ const isConnected = async (id: string): Promise<boolean> => {
   return lines.some((line) => line.endsWith('reached a peer peer=n1'))
 }
 while (!((await isConnected('n2')) && (await isConnected('n3')))) await sleep(20)
-await cluster.apply({ do: 'pause', node: 'n1' })
+for (const node of paused) await cluster.apply({ do: 'pause', node })
 process.on('disconnect', () => process.exit())
 process.send?.(cluster.status().map(({ pid }) => pid))
