@@ -24,7 +24,10 @@ const stateOf: Readonly<Partial<Record<TraceKind, string>>> = {
   mend: 'cut',
   slow: 'slow',
   lose: 'lose',
+  hold: 'hold',
+  release: 'hold',
   stall: 'stall',
+  throttle: 'throttle',
   clock: 'clock',
   phase: 'phase',
 }
@@ -56,7 +59,7 @@ export class Keyframes {
     const state: Rows = {
       from: 0,
       at: rows.map(() => this.#at),
-      step: rows.map(() => -1),
+      step: rows.map(() => this.#row - 1),
       kind: rows.map(({ kind }) => kind),
       node: rows.map(({ node }) => indexOf(node)),
       peer: rows.map(({ peer }) => indexOf(peer)),
@@ -99,6 +102,8 @@ export class Keyframes {
     this.#lasting.delete(key)
     if (kind === 'crash') this.#forget(node, ['arm', 'append'])
     if (kind === 'start') this.#forget(node, ['crash', 'pause', 'resume'])
+    // A first incarnation has an empty disk.
+    if (kind === 'start' && row.value === 1) this.#forget(node, ['append', 'sync'])
     if (kind !== 'disarm' && kind !== 'fire') this.#lasting.set(key, row)
   }
 

@@ -83,7 +83,7 @@ function publish(message: FromSession): void {
   const isDue =
     sinceKeyframe.rows >= keyframeEveryRows ||
     performance.now() - sinceKeyframe.ms >= keyframeEveryMs
-  if (rows > 0 && isDue) {
+  if (rows > 0 && sinceKeyframe.rows > 0 && isDue) {
     sinceKeyframe = { ms: performance.now(), rows: 0 }
     publish(keyframes.take())
   }

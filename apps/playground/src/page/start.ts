@@ -3,21 +3,26 @@ import { readAddress } from './app/address.ts'
 import { preferredLanguage } from './app/preferred-language.ts'
 import { preconnect } from './session/preconnect.ts'
 import { whenIdle } from './session/idle.ts'
-import { connectSocket } from './session/socket.ts'
+import { takeSecret } from './session/secret.ts'
+import { connectServer } from './session/server-session.ts'
 import { connectWorker } from './session/worker-port.ts'
 import { lessonsIn, type LoadLesson } from './stored/load.ts'
 
+takeSecret()
+const { screen, experiment, link, live } = readAddress(location)
+
 /**
  * A server with sessions says so in the `html` element of the page. On any other host the session is
- * a worker. `?session=worker` and `?session=server` choose.
+ * a worker. `?session=worker` and `?session=server` choose. The viewers of a live run leave the server's
+ * sessions to others, unless it has a lab that the page lacks, and thus no stored lessons.
  */
 const { session: announced, lessons: folder } = document.documentElement.dataset
-const session = new URLSearchParams(location.search).get('session') ?? announced
-const connect = session === 'server' ? connectSocket : connectWorker
+const preferred = live !== undefined && folder !== undefined ? 'worker' : announced
+const session = new URLSearchParams(location.search).get('session') ?? preferred
+const connect = session === 'server' ? connectServer : connectWorker
 const loadLesson: LoadLesson =
   folder === undefined ? async () => undefined : lessonsIn(new URL(folder, document.baseURI))
 
-const { screen, experiment, link } = readAddress(location)
 const language = preferredLanguage()
 const first =
   screen !== 'lesson' || experiment === undefined || link !== undefined

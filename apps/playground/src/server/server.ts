@@ -124,7 +124,8 @@ function documentsOf(
     documents.set('/run', async () => decodeText(await readFile(runFile)) ?? '')
   if (live) {
     documents.set('/live', async (request) => {
-      const key = request.headers.authorization?.replace(/^Bearer /, '')
+      // `Authorization` may belong to a proxy in front.
+      const key = String(request.headers['lockstep-secret'])
       const runs = runsOf()
       return JSON.stringify(runs?.isOwner(key, isForwarded(request)) === true ? runs.cards : [])
     })

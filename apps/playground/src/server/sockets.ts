@@ -1,6 +1,6 @@
 import type { IncomingMessage, Server } from 'node:http'
 import { type WebSocket, WebSocketServer } from 'ws'
-import { liveLimits } from '../session/live-protocol.ts'
+import { requestBytesMax } from '../session/request-size.ts'
 import type { SessionSettings } from '../session/worker-thread.ts'
 import { Connection } from './connection.ts'
 import type { LiveRuns } from './live/live-runs.ts'
@@ -22,7 +22,7 @@ export interface SocketsOptions extends SessionSettings {
 /** The WebSockets at `/session`. Each gets a session, unless it asks for live runs only, with `?simulations=no`. */
 export class Sockets {
   readonly #options: SocketsOptions
-  readonly #server = new WebSocketServer({ noServer: true, maxPayload: liveLimits.requestBytes })
+  readonly #server = new WebSocketServer({ noServer: true, maxPayload: requestBytesMax })
   readonly #connections = new Map<WebSocket, Connection>()
   readonly #awaitingPong = new WeakSet<WebSocket>()
   readonly #workers: SessionWorkers

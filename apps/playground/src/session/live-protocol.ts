@@ -20,10 +20,8 @@ export const liveLimits = {
   guests: 64,
   /** Faults and operations of one guest. */
   actionsPerSecond: 2,
-  actionsAtOnce: 10,
+  actionsAtOnce: 30,
   nameLength: 24,
-  /** The size of one request to a server. */
-  requestBytes: 256 * 1024,
 } as const
 
 /** What a live run starts from: a scenario, or only a lab and its settings. */

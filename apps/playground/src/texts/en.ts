@@ -133,10 +133,10 @@ export const en = {
     undo: 'Undo',
     redo: 'Redo',
     goLive: 'Go live',
-    liveWithout: 'A live cluster runs without the sites and the load.',
+    liveGoesOn: 'The live run goes on. The first page lists it.',
     goLiveHint: 'Start the same code as OS processes on this machine.',
     goSimulated: 'Simulation',
-    goSimulatedHint: 'End the processes, and return to the simulation',
+    goSimulatedHint: 'Return to the simulation. The processes end, unless the run is shared.',
   },
 
   watches: {
@@ -201,7 +201,8 @@ export const en = {
     retry: 'Try again',
     runHere: 'Run in this page instead',
     lost: 'Connection lost. Trying again. The run stays on the page.',
-    liveEnded: 'The connection to the live cluster was lost. The record of it stays.',
+    liveRequested: 'Asking the server for a live cluster…',
+    toFirstPage: 'Go to the first page',
     node: (id: string, role: string, note: string, state: string) =>
       state === 'up' ? `${id}, ${role}, ${note}` : `${id}, ${state}`,
     client: (id: string, state: string) =>

@@ -141,10 +141,10 @@ export const zh: Texts = {
     undo: '撤销',
     redo: '重做',
     goLive: '真实运行',
-    liveWithout: '真实集群不会使用机房和负载的配置。',
+    liveGoesOn: '真实运行仍在继续，可以从首页回到它。',
     goLiveHint: '在这台机器上用操作系统进程运行同样的代码。',
     goSimulated: '模拟',
-    goSimulatedHint: '结束这些进程，回到模拟',
+    goSimulatedHint: '回到模拟。除非这次运行已经分享，否则进程随之结束。',
   },
 
   watches: {
@@ -202,7 +202,8 @@ export const zh: Texts = {
     retry: '重试',
     runHere: '在页面中运行',
     lost: '连接已断开，正在重试。这次运行仍保留在页面上。',
-    liveEnded: '与真实集群的连接已断开。它的记录仍然保留。',
+    liveRequested: '正在请求服务器启动真实集群…',
+    toFirstPage: '返回首页',
     node: (id, role, note, state) => (state === up ? `${id}，${role}，${note}` : `${id}，${state}`),
     client: (id, state) => (state === up ? `${id}，客户端` : `${id}，客户端，${state}`),
     starting: '未启动',

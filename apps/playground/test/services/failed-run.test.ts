@@ -21,7 +21,7 @@ function children(): readonly string[] {
   })
 }
 
-test('a session that fails says why, and leaves no process behind, not even a paused one', () =>
+test('a live run that fails says why, and leaves no process behind, not even a paused one', () =>
   inDirectory(async (page) => {
     await writeFile(join(page, 'index.html'), '<html data-session="worker">Lockstep')
     const labFile = join(import.meta.dirname, 'failing-lab.ts')
@@ -37,11 +37,12 @@ test('a session that fails says why, and leaves no process behind, not even a pa
       socket.send(
         encodeFrame({ type: 'fault', request: 2, at: 0, fault: { do: 'pause', node: 'n1' } }),
       )
-      await once(socket, 'close')
-      expect(heard.filter(({ type }) => type === 'refused')).toMatchObject([
-        { code: 'session-failed', text: expect.stringContaining('a mistake of the stage') },
-      ])
-      expect(children()).toEqual([])
+      await expect
+        .poll(() => heard.filter(({ type }) => type === 'detached'), { timeout: 90_000 })
+        .toMatchObject([
+          { code: 'session-failed', text: expect.stringContaining('a mistake of the stage') },
+        ])
+      await expect.poll(children, { timeout: 90_000 }).toEqual([])
     } finally {
       await server.close()
     }

@@ -21,7 +21,7 @@ function refusalsIn(folder: string): readonly string[] {
 }
 
 describe('in Chinese', () => {
-  test.each(['apps/playground/src/session', 'packages/cluster/src'])(
+  test.each(['apps/playground/src/{session,live,server}', 'packages/cluster/src'])(
     'there is every refusal of %s',
     (folder) => {
       const refusals = refusalsIn(folder)

@@ -56,6 +56,10 @@ export interface Address {
   readonly atMs: number | undefined
   /** The encoded watch expressions of the workbench. */
   readonly watches: string | undefined
+  /** The id of a live run of the server. */
+  readonly live: string | undefined
+  /** The key of a link to that run. The owner's address has none. */
+  readonly key: string | undefined
 }
 
 /** The home page. */
@@ -73,6 +77,8 @@ export const homeAddress: Address = {
   step: 0,
   atMs: undefined,
   watches: undefined,
+  live: undefined,
+  key: undefined,
 }
 
 /** These parameters belong to the run. All others, such as the language, stay. */
@@ -87,6 +93,7 @@ const addressParameters = [
   'step',
   'at',
   'watches',
+  'live',
 ] as const
 
 /** Parses a URL. Invalid numbers count as missing. */
@@ -94,10 +101,13 @@ export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Add
   const given = new URLSearchParams(search)
   const experiment = given.get('experiment') ?? undefined
   const challenge = given.get('challenge') ?? undefined
-  const view = challenge === undefined ? given.get('view') : 'challenge'
-  // Scenarios can be long, so they stand in the fragment, which no server sees.
+  const live = given.get('live') ?? undefined
+  const view =
+    challenge === undefined ? (live === undefined ? given.get('view') : 'workbench') : 'challenge'
+  // Scenarios can be long and keys are secret, so they stand in the fragment, which no server sees.
   const [first = '', ...more] = hash.slice(1).split('&')
-  const link = first === '' ? undefined : first
+  const key = /^key=(.*)/.exec(first)?.[1]
+  const link = first === '' || key !== undefined ? undefined : first
   const study = new URLSearchParams(more.join('&'))
   const isHome = experiment === undefined && link === undefined
   const step = Number(given.get('step') ?? 1)
@@ -116,23 +126,26 @@ export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Add
     step: Number.isSafeInteger(step) && step > 0 ? step - 1 : 0,
     atMs: Number.isFinite(at) && at >= 0 ? at : undefined,
     watches: given.get('watches') ?? undefined,
+    live,
+    key,
   }
 }
 
 /** Writes an address into a URL. */
 export function writeAddress(into: URL, address: Address): URL {
   const { screen, area, tab, chapter, experiment, challenge, link, step, atMs, watches } = address
-  const { lab, versus, vary } = address
+  const { lab, versus, vary, live, key } = address
   const url = new URL(into)
   for (const name of addressParameters) url.searchParams.delete(name)
   const study = String(new URLSearchParams({ ...(versus && { versus }), ...(vary && { vary }) }))
-  url.hash = (link ?? '') + (study === '' ? '' : `&${study}`)
+  url.hash = (key === undefined ? (link ?? '') : `key=${key}`) + (study === '' ? '' : `&${study}`)
   if (lab !== undefined) url.searchParams.set('lab', lab)
   if (area !== undefined) url.searchParams.set('area', area)
   if (tab !== undefined) url.searchParams.set('tab', tab)
   if (chapter !== undefined) url.searchParams.set('chapter', chapter)
   if (experiment !== undefined) url.searchParams.set('experiment', experiment)
   if (challenge !== undefined) url.searchParams.set('challenge', challenge)
+  else if (live !== undefined) url.searchParams.set('live', live)
   else if (explicitScreens.includes(screen)) url.searchParams.set('view', screen)
   if (step > 0) url.searchParams.set('step', String(step + 1))
   if (atMs !== undefined) url.searchParams.set('at', String(atMs))

@@ -1,4 +1,5 @@
 import { type Accessor, createEffect, on, onCleanup } from 'solid-js'
+import { takeSecret } from '../session/secret.ts'
 import { texts } from '../texts.ts'
 import { type Address, homeAddress, readAddress, writeAddress } from './address.ts'
 import type { App } from './context.ts'
@@ -23,6 +24,9 @@ function currentAddress({ model, view, guide }: App): Address {
     const { challenge, link } = view.challenge()
     return { ...homeAddress, screen, challenge, link }
   }
+  const live = model.live.address()
+  if (live !== undefined)
+    return { ...homeAddress, ...live, screen, watches: model.watches.linked().text }
   const isAtStep = screen === 'lesson' && (guide.position()?.row ?? -1) === row
   return {
     ...homeAddress,
@@ -75,6 +79,7 @@ export function syncAddress(app: App, isOpening: Accessor<boolean>): (target: Ad
   )
   const onPop = (): void => {
     shown = undefined
+    takeSecret()
     open(readAddress(location))
   }
   addEventListener('popstate', onPop)
@@ -91,8 +96,9 @@ export function syncAddress(app: App, isOpening: Accessor<boolean>): (target: Ad
   }
 }
 
-function historyKeyOf({ screen, area, tab, chapter, experiment, challenge, lab }: Address): string {
-  return [screen, experiment ?? challenge ?? area ?? lab, tab, chapter].join(' ')
+function historyKeyOf(address: Address): string {
+  const { screen, area, tab, chapter, experiment, challenge, lab, live } = address
+  return [screen, live ?? experiment ?? challenge ?? area ?? lab, tab, chapter].join(' ')
 }
 
 /** Copies the address of the run, with its moment and its step, or another address. */

@@ -5,7 +5,8 @@ import type { Model } from './model.ts'
 /** The session's description of the lab whose run is shown. */
 export function labOf(model: Model): LabCard | undefined {
   const lab = model.run()?.header.scenario.lab
-  return model.catalogue()?.labs.find(({ name }) => name === lab)
+  const live = model.live.session()?.latest('attached')?.lab
+  return live ?? model.catalogue()?.labs.find(({ name }) => name === lab)
 }
 
 /** The rules that the run breaks on purpose. */

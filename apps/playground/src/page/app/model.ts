@@ -25,6 +25,7 @@ import type { LoadLesson } from '../stored/load.ts'
 import { language, loadPhrases, setAreaWords, texts } from '../texts.ts'
 import { Watches } from './watches.ts'
 import type { FrameScheduler } from './frame-scheduler.ts'
+import { isForLiveRun, LiveControl } from './live/live-control.ts'
 import { createNotices, type Notices } from './notices.ts'
 import type { Player } from './player.ts'
 import { Recording } from './recording.ts'
@@ -59,6 +60,18 @@ export class Model {
   readonly run: Accessor<Run | undefined> = this.recording.run
   readonly traced: Accessor<TracedRun | undefined> = this.recording.traced
   readonly notices: Notices = createNotices()
+  readonly live: LiveControl = new LiveControl({
+    recording: this.recording,
+    notices: this.notices,
+    onOpened: () => {
+      this.#openGeneration++
+      this.#lookupGeneration++
+      this.#setSwitching(false)
+      this.#setExperiment(undefined)
+      this.select(undefined)
+    },
+    onRenumbered: () => this.selection()?.kind === 'message' && this.select(undefined),
+  })
   readonly status: Accessor<Status>
   readonly welcome: Accessor<SessionMessage<'welcome'> | undefined>
   /** The session's labs and lessons. Before `welcome`, those bundled with a stored lesson. */
@@ -75,8 +88,6 @@ export class Model {
   readonly changing: Accessor<MemberChange | undefined>
   readonly selection: Accessor<Selection | undefined>
   readonly select: (selection: Selection | undefined) => void
-  /** The experiment to return to after a live cluster. */
-  simulated: ExperimentCard | undefined
   readonly #setSearching: Setter<SessionMessage<'searching'> | undefined>
   readonly #setSwitching: Setter<boolean>
   readonly #setStatus: Setter<Status>
@@ -201,26 +212,6 @@ export class Model {
     return this.#openAs(card, { type: 'trace', experiment: card.id }, undefined)
   }
 
-  /**
-   * Runs the same code, with the same settings and rules, as OS processes. If the session cannot, shows
-   * instructions.
-   */
-  async goLive({
-    lab,
-    nodes,
-    config = {},
-    flaws = [],
-  }: Pick<Scenario, 'lab' | 'nodes' | 'config' | 'flaws'>): Promise<void> {
-    await this.#welcomeReceived.promise
-    if (this.welcome()?.live === false) return this.notices.show(texts.home.liveElsewhere, 'error')
-    this.#openGeneration++
-    this.#setSwitching(false)
-    this.simulated = this.experiment() ?? this.simulated
-    if (await this.#attempt({ type: 'go-live', lab, nodes, settings: config, flaws }, undefined))
-      this.#setExperiment(undefined)
-    else this.recording.stopWaiting()
-  }
-
   /** Injects faults at the cursor, and moves the cursor just past them. */
   async fault(...faults: readonly Fault[]): Promise<void> {
     for (const fault of faults) {
@@ -308,19 +299,17 @@ export class Model {
 
   /** Sends a request to the session. Rejects with `RefusedError`. */
   request(request: Request): Promise<FromSession> {
+    const live = this.live.session()
+    if (live !== undefined && isForLiveRun(request)) return live.request(request)
     const response = this.#client.request(request)
     if (edits.has(request.type)) this.#edited = Promise.allSettled([this.#edited, response])
-    return response.catch((error: unknown) => {
-      // After a reconnect, the new session does not know the displayed live cluster.
-      const isUnknown = error instanceof RefusedError && error.code === 'nothing-open'
-      if (!isUnknown || this.run()?.header.world !== 'live') throw error
-      throw new RefusedError(error.code, texts.stage.liveEnded)
-    })
+    return response
   }
 
   /** Closes the session. */
   end(): void {
     this.player.pause()
+    this.live.leave()
     this.#client.close()
   }
 
@@ -339,15 +328,17 @@ export class Model {
         this.#setStatus(status)
       },
       message: (message) => this.#receive(message),
-      speech: (speech) => this.recording.setVocabulary(speech),
+      speech: (speech) => this.live.address() ?? this.recording.setVocabulary(speech),
     })
   }
 
   #receive(message: FromSession): void {
     if (message.type === 'welcome') this.#onWelcome(message)
-    else if (message.type === 'refused') this.notices.show(message, 'error')
+    else if (message.type === 'refused')
+      this.notices.show(message, message.code === 'runs-here' ? 'note' : 'error')
     else if (message.type === 'searching') this.#setSearching(message)
-    else this.recording.receive(message)
+    // The simulation that a live run has replaced may still be running.
+    else if (this.live.address() === undefined) this.recording.receive(message)
     if (message.type === 'refused' && message.code === 'too-long') this.recording.setAbandoned(true)
     if (message.type === 'opened' && message.warning) this.notices.show(message.warning, 'error')
   }
@@ -357,15 +348,10 @@ export class Model {
     this.#setWelcome(message)
     if (message.version !== protocolVersion) this.notices.show(texts.rail.otherVersion, 'error')
     this.#welcomeReceived.resolve()
-    if (!this.#isInterrupted) return
+    if (!this.#isInterrupted || this.live.address() !== undefined) return
     const header = this.run()?.header
     if (header === undefined) this.#begin(this)
-    else if (header.world === 'simulated')
-      void this.open(header.scenario, this.experiment(), this.player.moment.at)
-    else {
-      this.recording.endLive()
-      this.notices.show(texts.stage.liveEnded, 'error')
-    }
+    else void this.open(header.scenario, this.experiment(), this.player.moment.at)
   }
 
   async #openAs(
@@ -374,6 +360,7 @@ export class Model {
     seekTarget: number | undefined,
   ): Promise<boolean> {
     const generation = ++this.#openGeneration
+    this.live.leave()
     this.#lookupGeneration++
     const before = this.experiment()
     this.#setSwitching(card !== before)

@@ -240,7 +240,9 @@ export class Player {
   #move(moment: Moment): void {
     if (this.#animation !== undefined) this.#setPlaying(false)
     this.#animation = undefined
-    this.moment = moment
+    const track = this.#source.track()
+    const start = track?.start ?? 0
+    this.moment = moment.at < start ? { at: start, row: track?.rowAt(start) ?? -1 } : moment
     this.#show(performance.now())
     this.#source.changed()
   }

@@ -77,7 +77,9 @@ export class Recording {
     this.player = new Player(
       {
         track: () => this.#run ?? traced(),
-        complete: () => judged() !== undefined && this.#head === undefined,
+        complete: () =>
+          this.#head === undefined &&
+          (judged() !== undefined || this.#run?.header.world === 'live'),
         head: () => this.#head,
         changed: () => this.frames.request(),
         stop: (after, upTo) => this.#run && stop(this.#run, after, upTo),
@@ -109,10 +111,6 @@ export class Recording {
         if (this.#run !== undefined) this.#run.operations = message.operations
         this.#notifySoon()
         break
-      case 'clients':
-        if (this.#run !== undefined)
-          this.#run.header = { ...this.#run.header, clients: message.clients }
-        break
       case 'judged':
         this.#notify()
         this.#setJudged(message)
@@ -125,9 +123,9 @@ export class Recording {
         break
       case 'progress':
         this.#setProgress(message)
-        this.#advanceHead(message.at)
         break
       case 'welcome':
+      case 'clients':
       case 'ready':
       case 'links':
       case 'audience':
@@ -170,17 +168,49 @@ export class Recording {
     if (this.#run !== undefined) this.#run.header = { ...this.#run.header, speech }
   }
 
-  /** The live cluster did not start. */
-  stopWaiting(): void {
-    this.#setStarting(undefined)
+  /** Shows a live run, and follows it. Without a run, shows nothing. */
+  openLive(run: Run | undefined): void {
+    this.#run = run
+    this.#head = run && { at: 0, seenAt: performance.now() }
+    batch(() => {
+      this.#reset()
+      this.#setStarting(run && { nodes: run.header.nodes, ready: [] })
+      this.player.restore(0)
+      if (run === undefined) this.player.pause()
+      else this.player.follow()
+    })
   }
 
-  /** The live cluster is gone with its session. Its record stays, and its clock stops. */
+  /** The live run has grown until `end`, in microseconds. `run` may be another window on it than before. */
+  updateLive(run: Run, end: number): void {
+    if (end !== this.#head?.at) this.#head = { at: end, seenAt: performance.now() }
+    if (run === this.#run) return this.#notifySoon()
+    this.#run = run
+    batch(() => {
+      this.player.restore(this.player.moment.at)
+      this.#notify()
+    })
+  }
+
+  /** The page is no longer attached to the live run. Its record stays, and its clock stops. */
   endLive(): void {
     this.#head = undefined
-    this.stopWaiting()
+    this.#setStarting(undefined)
     this.#setGateway(undefined)
     this.player.pause()
+    this.player.seek(this.player.moment.at)
+  }
+
+  /** Forgets what belongs to the run before. */
+  #reset(): void {
+    this.stored = undefined
+    this.#setStarting(undefined)
+    this.#setGateway(undefined)
+    this.#setTraced(undefined)
+    this.setAbandoned(false)
+    this.#setJudged(undefined)
+    this.#setProgress(undefined)
+    this.#notify()
   }
 
   #onStarting(ready: readonly NodeId[]): void {
@@ -189,36 +219,22 @@ export class Recording {
   }
 
   #onOpened(message: SessionMessage<'opened'>): void {
-    this.stored = undefined
     if (this.#run === undefined || message.fromRow === 0) this.#run = new Run(message)
     else {
       this.#run.header = message
       this.#run.truncate(message.fromRow)
     }
-    this.#head = message.world === 'live' ? { at: 0, seenAt: performance.now() } : undefined
     batch(() => {
-      this.#setStarting(message.world === 'live' ? { nodes: message.nodes, ready: [] } : undefined)
-      this.#setGateway(undefined)
-      this.#setTraced(undefined)
-      this.setAbandoned(false)
-      this.#setJudged(undefined)
-      this.#setProgress(undefined)
-      this.#notify()
+      this.#reset()
       this.player.restore(this.seekTarget ?? 0)
-      if (this.#head !== undefined) this.player.follow()
     })
   }
 
   #openTraced(message: SessionMessage<'traced'>): void {
-    this.stored = undefined
     this.#run = undefined
-    this.#head = undefined
     batch(() => {
-      this.#setGateway(undefined)
+      this.#reset()
       this.#setTraced(new TracedRun(message))
-      this.#setJudged(undefined)
-      this.#setProgress(undefined)
-      this.#notify()
       this.player.restore(0)
     })
   }
@@ -229,13 +245,8 @@ export class Recording {
     const { player } = this
     const atEnd = player.moment.row >= Math.min(run.trace.length, message.rows.from) - 1
     run.append(message.rows)
-    this.#advanceHead(run.trace.end)
     if (atEnd) player.restore(player.moment.at)
     this.#notifySoon()
-  }
-
-  #advanceHead(at: number): void {
-    if (this.#head !== undefined) this.#head = { at, seenAt: performance.now() }
   }
 
   #notify(): void {

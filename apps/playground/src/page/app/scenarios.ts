@@ -24,10 +24,12 @@ export async function openAddress(app: App, address: Address): Promise<void> {
   view.setScreen(screen)
   if (screen === 'home' || playsRecordings(screen)) {
     model.player.pause()
+    model.live.leave()
     return
   }
   const problem = model.watches.addLinked(address.watches)
   if (problem !== undefined) model.notices.show(problem, 'error')
+  if (address.live !== undefined) return model.live.attach(address.live, address.key)
   const cards = await model.cardsWith(link === undefined ? experiment : undefined)
   if (cards === undefined) return
   const card = cards.find(({ id }) => id === experiment)
@@ -136,6 +138,9 @@ export function runTitle(model: Model): string | undefined {
   if (guide !== undefined) return guide.title
   const card = model.experiment()
   if (card !== undefined) return titleOf(model, card)
+  const lesson = model.live.session()?.latest('attached')?.experiment ?? ''
+  const words = model.words().experiments
+  if (Object.hasOwn(words, lesson)) return words[lesson]?.title
   const title = labOf(model)?.title ?? lab
   return title === undefined ? undefined : translate(title, `lab.${lab}`)
 }

@@ -15,10 +15,12 @@ import { chapters } from '../app/course.ts'
 import { download } from '../parts/download.tsx'
 import { Link } from '../parts/link.tsx'
 import { onceIdle } from '../session/idle.ts'
+import { hasLiveServer } from '../session/secret.ts'
 import { texts } from '../texts.ts'
 import { Campaigns } from './campaigns.tsx'
 import { Course } from './course.tsx'
 import { Hero } from './hero.tsx'
+import { LiveRuns } from './live-runs.tsx'
 import { WaysIn } from './ways-in.tsx'
 import '../styles/overview.css'
 
@@ -38,6 +40,9 @@ export function Overview(): JSX.Element {
   return (
     <>
       <Hero isIdle={isIdle()} />
+      <Show when={hasLiveServer()}>
+        <LiveRuns />
+      </Show>
       <Campaigns />
       <WaysIn isIdle={isIdle()} />
       <div

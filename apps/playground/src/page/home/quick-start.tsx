@@ -2,8 +2,8 @@ import { createEffect, createSignal, type JSX, untrack } from 'solid-js'
 import type { QuickStarts } from '../../session/protocol.ts'
 import { homeAddress } from '../app/address.ts'
 import { useApp } from '../app/context.ts'
+import { goLive } from '../app/worlds.ts'
 import type { SessionMessage } from '../session/session.ts'
-import { texts } from '../texts.ts'
 
 const liveNodes = 3
 
@@ -12,14 +12,13 @@ export function QuickStart(props: {
   way: Exclude<keyof QuickStarts, 'shop'>
   children: JSX.Element
 }): JSX.Element {
-  const { model, view, open } = useApp()
+  const app = useApp()
+  const { model, open } = app
   const [isChosen, setChosen] = createSignal(false)
-  const begin = ({ ways, live }: SessionMessage<'welcome'>): void => {
+  const begin = ({ ways }: SessionMessage<'welcome'>): void => {
     if (props.way !== 'live')
       return open({ ...homeAddress, screen: 'lesson', experiment: ways[props.way] })
-    if (!live) return model.notices.show(texts.home.liveElsewhere)
-    view.setScreen('workbench')
-    void model.goLive({ lab: ways.live, nodes: liveNodes })
+    void goLive(app, { lab: ways.live, nodes: liveNodes })
   }
   createEffect(() => {
     const welcome = model.welcome()

@@ -1,8 +1,10 @@
 import { createEffect, createSignal, type JSX, Match, on, onCleanup, Switch } from 'solid-js'
+import type { LocalizedMessage } from '../../session/protocol.ts'
 import { useApp } from '../app/context.ts'
-import { connectSocket } from '../session/socket.ts'
+import { Link } from '../parts/link.tsx'
+import { connectServer } from '../session/server-session.ts'
 import { connectWorker } from '../session/worker-port.ts'
-import { texts } from '../texts.ts'
+import { texts, translateMessage } from '../texts.ts'
 
 const loadingAfterMs = 150
 
@@ -17,10 +19,16 @@ export function CentreState(): JSX.Element {
       onCleanup(() => clearTimeout(timer))
     }),
   )
-  const status = model.status
+  const status = () => model.live.session()?.status() ?? model.status()
   const idle = (): boolean => model.run() === undefined && model.traced() === undefined
   return (
     <Switch>
+      <Match when={model.live.problem()}>{(why) => <LiveEnded why={why()} />}</Match>
+      <Match when={idle() && model.live.address() !== undefined}>
+        <div class="centre-state">
+          <p>{texts.loading}</p>
+        </div>
+      </Match>
       <Match when={status() === 'failed'}>
         <div class="centre-state" role="alert">
           <h2>{texts.stage.failed}</h2>
@@ -33,7 +41,7 @@ export function CentreState(): JSX.Element {
             >
               {texts.stage.runHere}
             </button>
-            <button type="button" class="button" onClick={() => model.reconnect(connectSocket)}>
+            <button type="button" class="button" onClick={() => model.reconnect(connectServer)}>
               {texts.stage.retry}
             </button>
           </div>
@@ -56,5 +64,21 @@ export function CentreState(): JSX.Element {
         </div>
       </Match>
     </Switch>
+  )
+}
+
+/** Says why the page is not attached to the live run of its address. A record of the run stays visible. */
+function LiveEnded(props: { why: LocalizedMessage }): JSX.Element {
+  const { model } = useApp()
+  return (
+    <div
+      class={model.run() ? 'centre-banner' : 'centre-state'}
+      role="alert"
+      data-testid="live-ended"
+    >
+      <p>
+        {translateMessage(props.why)} <Link to={{}}>{texts.stage.toFirstPage}</Link>
+      </p>
+    </div>
   )
 }

@@ -19,7 +19,8 @@ export function Console(): JSX.Element {
   const submit = async (text: string): Promise<boolean> => {
     if (text.trim() === '') return false
     const status = model.run()?.statusAt(personId, model.player.moment.row)
-    if (status === 'down' || status === 'paused') {
+    // A live cluster decides by its present state, which the cursor may not show.
+    if (model.live.session() === undefined && (status === 'down' || status === 'paused')) {
       setProblem({ text: texts.console.away[status] })
       return false
     }
@@ -69,11 +70,12 @@ export function Console(): JSX.Element {
 
 function OwnOperations(): JSX.Element {
   const { model } = useApp()
-  const own = createMemo<readonly OperationCard[]>(() =>
-    (model.run()?.operations ?? []).filter(
-      ({ client }) => client === personId || client.startsWith(`${personId}.`),
-    ),
-  )
+  const own = createMemo<readonly OperationCard[]>(() => {
+    const live = model.live.session()
+    const id = live === undefined ? personId : live.client
+    const run = model.run()
+    return run?.operations.filter(({ client }) => run.clientOf(client) === id) ?? []
+  })
   return (
     <>
       <Show when={own().length === 0}>

@@ -2,7 +2,7 @@ import Radio from 'lucide-solid/icons/radio'
 import { type JSX, Show } from 'solid-js'
 import { type App, useApp } from '../app/context.ts'
 import { labOf } from '../app/lab.ts'
-import { openExperiment } from '../app/scenarios.ts'
+import { goLive, returnToSimulation } from '../app/worlds.ts'
 import { translate, texts } from '../texts.ts'
 
 /** Switches between the simulation and OS processes. */
@@ -27,14 +27,13 @@ export function LiveSwitch(): JSX.Element {
 }
 
 /** Goes live, or returns from a live cluster to the simulation. */
-export function switchWorld({ model, view }: App): void {
+export function switchWorld(app: App): void {
+  const { model } = app
   const run = model.run()?.header
-  if (run?.world === 'live')
-    void openExperiment(model, model.simulated ?? model.welcome()?.experiments[0])
+  if (run?.world === 'live') void returnToSimulation(app)
   else if (run?.notLive !== undefined) model.notices.show(translate(run.notLive, 'reason.notLive'))
   else if (run !== undefined) {
-    if (run.scenario.sites ?? run.scenario.load) model.notices.show(texts.rail.liveWithout)
-    view.setScreen('workbench')
-    void model.goLive(run.scenario)
+    const experiment = model.experiment()?.id
+    void goLive(app, { scenario: run.scenario, ...(experiment !== undefined && { experiment }) })
   }
 }

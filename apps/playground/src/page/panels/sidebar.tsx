@@ -8,6 +8,7 @@ import { type Group, groupOf, groupsOf } from '../app/catalogue.ts'
 import { createEditor } from '../form/editor.ts'
 import { Form } from '../form/form.tsx'
 import { StepQuestion } from '../guide-text/step-question.tsx'
+import { LivePanel } from '../live/panel.tsx'
 import { Collapsible } from '../parts/collapsible.tsx'
 import { texts } from '../texts.ts'
 import { Branches } from './branches.tsx'
@@ -30,6 +31,9 @@ export function Sidebar(): JSX.Element {
         rail = element
       }}
     >
+      <Show when={model.live.session()} keyed>
+        {(session) => <LivePanel session={session} />}
+      </Show>
       <OutsideClients />
       <Show when={'task' in (guide.steps()[guide.index()]?.ask ?? {})}>
         <StepQuestion />

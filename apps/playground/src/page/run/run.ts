@@ -44,6 +44,7 @@ export interface RunHeader {
  */
 export class Run implements Track {
   header: RunHeader
+  readonly start: number
   readonly trace: Trace = new Trace()
   flights: Flights = new Flights()
   states: States = new States()
@@ -67,8 +68,9 @@ export class Run implements Track {
   #operations: readonly OperationCard[] = []
   #byClient: Map<NodeId, ClientOperations> | undefined
 
-  constructor(header: RunHeader) {
+  constructor(header: RunHeader, start = 0) {
     this.header = header
+    this.start = start
     this.#liveNext = header.next
     this.#nodes.record(-1, header.nodes)
   }

@@ -1,6 +1,8 @@
 /** The rows that the player moves through, in the order of their times. Times are in microseconds. */
 export interface Track {
   readonly length: number
+  /** When the record begins, if the page lacks the beginning of a live run. */
+  readonly start?: number
   /** When the last row happened. */
   readonly end: number
   /** The typical message delay, in microseconds. */

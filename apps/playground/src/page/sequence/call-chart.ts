@@ -27,7 +27,7 @@ export class CallChart {
     const context = fitCanvas(canvas)
     if (context === undefined) return
     const { clientWidth: width, clientHeight: height } = canvas
-    this.window.setEnd(run.end)
+    this.window.setRange(0, run.end)
     this.window.follow(moment.at)
     const scale = this.window.place(marginPx, width - 2 * marginPx)
     context.save()

@@ -5,7 +5,7 @@ import type {
   ToSession,
   LocalizedMessage,
 } from '../../session/protocol.ts'
-import type { RunRequest } from '../../session/run.ts'
+import { runMessages, runRequests } from './kinds.ts'
 import type { Connect, Listener, Transport } from './transport.ts'
 
 /** The session rejected a request. `message` says how to fix it. */
@@ -42,35 +42,6 @@ function opensRun(message: FromSession): message is SessionMessage<'opened' | 't
   return message.type === 'opened' || message.type === 'traced'
 }
 
-/** The messages that make up a run. */
-const runMessages: ReadonlySet<FromSession['type']> = new Set([
-  'opened',
-  'traced',
-  'rows',
-  'summaries',
-  'nodes',
-  'history',
-  'judged',
-  'starting',
-  'gateway',
-  'progress',
-])
-
-/** The requests that apply to the session's current run. */
-const runRequests: ReadonlySet<ToSession['type']> = new Set<RunRequest['type']>([
-  'edit',
-  'form',
-  'figures',
-  'fault',
-  'operate',
-  'members',
-  'undo',
-  'redo',
-  'look',
-  'tell',
-  'message',
-])
-
 /** The session executes a run that the page holds already. */
 interface CatchUp {
   readonly request: number
@@ -87,7 +58,7 @@ export interface SessionListener {
   status(status: Status): void
   message(message: FromSession): void
   /** Called during catch-up with all message templates. The stored run has only those it uses. */
-  speech(speech: RunVocabulary): void
+  speech?(speech: RunVocabulary): void
 }
 
 /**
@@ -160,8 +131,9 @@ export class SessionClient {
     this.#flush()
   }
 
-  /** Closes the connection. No callbacks follow. */
-  close(): void {
+  /** Closes the connection. No callbacks follow. With a reason, the requests in flight are rejected. */
+  close(reason?: RefusedError): void {
+    if (reason !== undefined) for (const { reject } of this.#pending.values()) reject(reason)
     clearTimeout(this.#retry)
     const transport = this.#transport
     this.#transport = undefined
@@ -218,7 +190,7 @@ export class SessionClient {
     }
     if (isResponse) catchUp.messages = []
     const isShown = catchUp.request === this.#prerecordedRequest
-    if (isResponse && isShown && message.type === 'opened') this.#listener.speech(message.speech)
+    if (isResponse && isShown && message.type === 'opened') this.#listener.speech?.(message.speech)
     if (catchUp.messages === undefined || !runMessages.has(message.type)) return
     catchUp.messages.push(message)
     if (message.type !== 'judged') return
@@ -233,7 +205,7 @@ export class SessionClient {
       this.#catchUpError = undefined
     }
     if (this.#catchUp !== undefined) this.#onCatchUpMessage(this.#catchUp, message)
-    if (message.type === 'welcome') {
+    if (message.type === 'welcome' || message.type === 'ready') {
       this.#isReady = true
       this.#hasWelcome = true
       this.#attempt = 0

@@ -62,7 +62,7 @@ export class Chart {
     const context = fitCanvas(canvas)
     if (context === undefined) return
     const { clientWidth: width, clientHeight: height } = canvas
-    this.window.setEnd(input.end)
+    this.window.setRange(input.run.start, input.end)
     if (input.run.header.world === 'live') this.window.showLast(liveWindow)
     this.window.follow(input.moment.at)
     const content = this.#contentOf(input)

@@ -25,11 +25,12 @@ export function zoomed(
   factor: number,
   around: number,
   end: number,
+  start = 0,
 ): readonly [from: number, to: number] {
   const [from, to] = window
-  const span = Math.max(spanMin, Math.min(end, (to - from) / factor))
+  const span = Math.max(spanMin, Math.min(end - start, (to - from) / factor))
   const begin = around - ((around - from) / (to - from || 1)) * span
-  return within(begin, span, end)
+  return within(begin, span, end, start)
 }
 
 /** Clamps a window of a given length to the run. */
@@ -37,8 +38,9 @@ export function within(
   from: number,
   span: number,
   end: number,
+  start = 0,
 ): readonly [from: number, to: number] {
-  const begin = Math.max(0, Math.min(from, end - span))
+  const begin = Math.max(start, Math.min(from, end - span))
   return [begin, begin + span]
 }
 

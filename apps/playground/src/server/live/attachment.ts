@@ -126,10 +126,11 @@ export class Attachment implements Viewer {
     this.#checkRight(needed[asked.type])
     if (asked.type === 'link') run[asked.do](asked.right)
     else if (asked.type === 'rename') this.#rename(checkedName(asked.name))
-    else if (asked.type === 'end-live')
-      await run.end(refusal('ended.owner', 'The host has ended the live run.'))
-    else return this.#forward(asked)
+    else if (asked.type !== 'end-live') return this.#forward(asked)
+    // The response comes first, because a page closes its connection when it is detached.
     this.#send({ type: 'done', request: asked.request, text: 'Done.', zh: '已完成。' })
+    if (asked.type === 'end-live')
+      await run.end(refusal('ended.owner', 'The host has ended the live run.'))
   }
 
   #checkRight(right: Right): void {

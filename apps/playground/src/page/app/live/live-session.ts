@@ -1,0 +1,191 @@
+import type { NodeId } from '@lockstep/process'
+import { personId } from '@lockstep/sim'
+import { type Accessor, createSignal, type Setter } from 'solid-js'
+import type { LiveSource } from '../../../session/live-protocol.ts'
+import type { FromSession, LocalizedMessage } from '../../../session/protocol.ts'
+import { LiveRecord } from '../../run/live-record.ts'
+import { serverSecret } from '../../session/secret.ts'
+import { whyRefused } from '../../session/server-session.ts'
+import {
+  localizedError,
+  RefusedError,
+  type Request,
+  SessionClient,
+  type SessionMessage,
+  type Status,
+} from '../../session/session.ts'
+import { openSocket, tooLarge } from '../../session/socket.ts'
+import type { Connect } from '../../session/transport.ts'
+import type { Recording } from '../recording.ts'
+import { visitorId } from './visitor.ts'
+
+/** A run to start, or one to attach to with the key of a link. */
+export type LiveTarget =
+  | { readonly source: LiveSource }
+  | { readonly run: string; readonly key: string | undefined }
+
+export interface LiveSessionOptions {
+  readonly target: LiveTarget
+  readonly recording: Recording
+  /** Called when the run opens on the page. */
+  readonly onOpened: () => void
+  /** Called when the rows on the page get other numbers. */
+  readonly onRenumbered: () => void
+}
+
+const connectLive: Connect = (listener) =>
+  openSocket(listener, {
+    hasSession: false,
+    route: (request, fits) => {
+      if (!fits) listener.message(tooLarge(request))
+      return fits
+    },
+  })
+
+/** The page's attachment to a live run of its server. After a lost connection it attaches again. */
+export class LiveSession {
+  /** Resolves once the run is open. Rejects with `RefusedError`. */
+  readonly opened: Promise<void>
+  /** The key of the link with which the page came. */
+  readonly key: string | undefined
+  readonly status: Accessor<Status>
+  /** Why the page is no longer attached. What it has of the run stays. */
+  readonly ended: Accessor<LocalizedMessage | undefined>
+  readonly #options: LiveSessionOptions
+  readonly #client: SessionClient
+  readonly #latest: Accessor<Partial<Record<FromSession['type'], FromSession>>>
+  readonly #setLatest: Setter<Partial<Record<FromSession['type'], FromSession>>>
+  readonly #setEnded: Setter<LocalizedMessage | undefined>
+  readonly #opening = Promise.withResolvers<void>()
+  #record: LiveRecord | undefined
+
+  constructor(options: LiveSessionOptions) {
+    const { target } = options
+    const [status, setStatus] = createSignal<Status>('connecting')
+    ;[this.ended, this.#setEnded] = createSignal<LocalizedMessage>()
+    ;[this.#latest, this.#setLatest] = createSignal({})
+    this.#options = options
+    this.key = 'key' in target ? target.key : undefined
+    this.status = status
+    this.opened = this.#opening.promise
+    this.#client = new SessionClient(connectLive, {
+      status: (next) => {
+        setStatus(next)
+        if (next === 'ready') void this.#attach()
+        else if (next === 'failed') void this.#explainFailure()
+      },
+      message: (message) => this.#receive(message),
+    })
+  }
+
+  /** The newest message of a type that replaces its predecessor. Reactive. */
+  latest<Type extends FromSession['type']>(type: Type): SessionMessage<Type> | undefined {
+    return this.#latest()[type] as SessionMessage<Type> | undefined
+  }
+
+  /** The client that runs this page's operations, once it has one. */
+  get client(): NodeId | undefined {
+    return this.latest('identity')?.client
+  }
+
+  get isOwner(): boolean {
+    return this.latest('attached')?.right === 'own'
+  }
+
+  /** Sends a request to the run. Rejects with `RefusedError`. */
+  async request(request: Request): Promise<FromSession> {
+    const ended = this.ended()
+    if (ended !== undefined) throw new RefusedError('ended', ended.text, ended.zh)
+    if (request.type !== 'tell' && request.type !== 'message') return this.#client.request(request)
+    const row = this.#record?.shown.serverRow(request.row)
+    if (row === undefined) return { type: 'told', request: 0, row: request.row, text: '' }
+    return this.#client.request({ ...request, row })
+  }
+
+  /** Leaves the run, which goes on. */
+  close(): void {
+    this.#client.close()
+    this.#opening.reject(new RefusedError('overtaken', ''))
+  }
+
+  async #attach(): Promise<void> {
+    const { target } = this.#options
+    const key = this.key ?? serverSecret()
+    const run = this.latest('attached')?.run
+    const to = run === undefined ? target : { run }
+    try {
+      await this.#client.request({
+        ...(key !== undefined && { key }),
+        ...('run' in to
+          ? { type: 'attach', run: to.run, visitor: visitorId() }
+          : { type: 'go-live', ...to.source }),
+      })
+      this.#opening.resolve()
+    } catch (error) {
+      const isLost = error instanceof RefusedError && error.code === 'not-connected'
+      // A second `go-live` would start a second cluster.
+      if (!isLost || !('run' in to)) this.#end(localizedError(error))
+    }
+  }
+
+  async #explainFailure(): Promise<void> {
+    const unreachable = { text: 'The server cannot be reached.', zh: '无法连接到服务器。' }
+    this.#end((await whyRefused(false)) ?? unreachable)
+  }
+
+  #end(why: LocalizedMessage): void {
+    this.#opening.reject(new RefusedError('ended', why.text, why.zh))
+    this.#setEnded(why)
+    if (this.#record !== undefined) this.#options.recording.endLive()
+    this.#client.close(new RefusedError('ended', why.text, why.zh))
+  }
+
+  #receive(message: FromSession): void {
+    const record = this.#record
+    const { recording } = this.#options
+    if (message.type === 'opened') this.#open(message)
+    else if (message.type === 'detached') this.#end(message)
+    else if (message.type === 'keyframe') record?.addKeyframe(message)
+    else if (message.type === 'rows' || message.type === 'summaries' || message.type === 'nodes') {
+      record?.add(message)
+      this.#show()
+    } else if (message.type === 'history' || message.type === 'operations') {
+      const cards = message.type === 'history' ? message.operations : message.changed
+      record?.addOperations(
+        cards,
+        ({ client }) => record.shown.run.clientOf(client) === this.client,
+      )
+      this.#show()
+    } else {
+      this.#setLatest((before) => ({ ...before, [message.type]: message }))
+      if (message.type === 'clients') this.#name(message)
+      else if (record !== undefined) recording.receive(message)
+    }
+  }
+
+  #open(opened: SessionMessage<'opened'>): void {
+    if (this.#record !== undefined) return this.#record.restart()
+    this.#setLatest((before) => ({ ...before, opened }))
+    this.#record = new LiveRecord(opened)
+    this.#options.onOpened()
+    this.#options.recording.openLive(this.#record.shown.run)
+  }
+
+  #name({ clients, names }: SessionMessage<'clients'>): void {
+    const speech = this.latest('opened')?.speech
+    if (speech === undefined) return
+    const host = this.isOwner ? [] : [[personId, { say: 'host-name' }] as const]
+    const all = [...new Map([...speech.names, ...names, ...host])]
+    this.#record?.setHeader({ clients, speech: { ...speech, names: all } })
+    this.#show()
+  }
+
+  #show(): void {
+    const record = this.#record
+    const { recording, onRenumbered } = this.#options
+    if (record === undefined) return
+    const isFree = recording.player.following() || record.shown.run.length === 0
+    if (isFree && record.catchUp()) onRenumbered()
+    recording.updateLive(record.shown.run, record.end)
+  }
+}

@@ -1,0 +1,29 @@
+import type { FromSession, ToSession } from '../../session/protocol.ts'
+import type { RunRequest } from '../../session/run.ts'
+
+/** The messages that make up a run. */
+export const runMessages: ReadonlySet<FromSession['type']> = new Set([
+  'opened',
+  'traced',
+  'rows',
+  'summaries',
+  'nodes',
+  'history',
+  'judged',
+  'progress',
+])
+
+/** The requests that apply to the session's current run. */
+export const runRequests: ReadonlySet<ToSession['type']> = new Set<RunRequest['type']>([
+  'edit',
+  'form',
+  'figures',
+  'fault',
+  'operate',
+  'members',
+  'undo',
+  'redo',
+  'look',
+  'tell',
+  'message',
+])
