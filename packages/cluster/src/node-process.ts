@@ -100,7 +100,10 @@ export async function startNodeProcess(
     { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] },
   )
   let endResumer: (() => Promise<void>) | undefined
-  const ended = exitOf(child).finally(() => endResumer?.())
+  const ended = exitOf(child).then(async (exit) => {
+    await endResumer?.()
+    return exit
+  })
   const abort = (): void => void child.kill('SIGKILL')
   signal?.addEventListener('abort', abort)
   const listening = await untilListening(child, ended, id).finally(() =>

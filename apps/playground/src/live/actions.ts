@@ -67,6 +67,7 @@ export class LiveActions {
     const { lab, clients } = this.#world
     const { views, words } = lab
     const op = parseLine(lab, line, clients.get(by).client.nodes)
+    this.#people.operates(by)
     const outcome = await clients.operate(by, op)
     const text = outcomeText(views, op, outcome)
     const value = outcome.type === 'ok' ? [outcome.value] : []

@@ -16,9 +16,14 @@ const actionsMax = 30
 /** A class acts many times a second, and every page gets the whole list. */
 const actionsEveryMs = 250
 
+/** The pictures have room for this many guests. One who has been idle for a while makes room for another. */
+const guestsShownMax = 6
+const guestIdleMs = 10_000
+
 const sentences = {
   en: {
     'caused-by': '{what}, caused by {@by}',
+    'caused-by-host': '{what}, caused by the host',
     'guest-name': 'Guest {number}',
     'host-name': 'Host',
     'action-fail': '{what} (not done)',
@@ -26,6 +31,7 @@ const sentences = {
   },
   zh: {
     'caused-by': '{what}（{@by} 的操作）',
+    'caused-by-host': '{what}（主持人的操作）',
     'guest-name': '访客 {number}',
     'host-name': '主持人',
     'action-fail': '{what}（没有执行）',
@@ -41,6 +47,8 @@ export class LivePeople {
   readonly #scenario: ResolvedScenario
   readonly #feed: LiveFeed
   readonly #clients = new Set([personId])
+  /** The guests among them that the pictures show, with the time of their last operation. */
+  readonly #shownGuests = new Map<NodeId, number>()
   readonly #chosenNames = new Map<NodeId, string>()
   readonly #actions: ActionCard[] = []
   #areNamesStale = false
@@ -64,6 +72,20 @@ export class LivePeople {
     this.#sendClients()
   }
 
+  /** Gives a guest who sends an operation a place in the pictures, if one is free. */
+  operates(id: NodeId): void {
+    if (guestNumber(id) === undefined) return
+    const shown = this.#shownGuests
+    const now = performance.now()
+    if (!shown.has(id) && shown.size >= guestsShownMax) {
+      const [idle] = [...shown].find(([, at]) => now - at > guestIdleMs) ?? []
+      if (idle === undefined) return
+      shown.delete(idle)
+    }
+    this.#areNamesStale ||= !shown.has(id)
+    shown.set(id, now)
+  }
+
   rename(id: NodeId, name: string): void {
     this.#chosenNames.set(id, name)
     this.#areNamesStale = true
@@ -74,7 +96,9 @@ export class LivePeople {
     this.did(by, what)
     const names = new Map([...this.vocabulary.names, ...this.#names()])
     const english = new Speaker({ sentences: this.vocabulary.sentences.en, names })
-    this.#feed.note(english.stated({ say: 'caused-by', what, by }))
+    this.#feed.note(
+      english.stated({ say: by === personId ? 'caused-by-host' : 'caused-by', what, by }),
+    )
   }
 
   /** Records an action of a person. */
@@ -95,7 +119,9 @@ export class LivePeople {
 
   #sendClients(): void {
     this.#areNamesStale = false
-    this.#feed.send({ type: 'clients', clients: [...this.#clients], names: this.#names() })
+    const others = [...this.#clients].filter((id) => guestNumber(id) === undefined)
+    const clients = [...others, ...this.#shownGuests.keys()]
+    this.#feed.send({ type: 'clients', clients, names: this.#names() })
   }
 
   #names(): RunVocabulary['names'] {
@@ -109,10 +135,14 @@ export class LivePeople {
 
   /** A chosen name comes with the guest's number, so that nobody can pass for the host, a node or another guest. */
   #nameOf(id: NodeId): Label {
-    const number = /^g(\d+)$/.exec(id)?.[1]
+    const number = guestNumber(id)
     const chosen = this.#chosenNames.get(id)
     if (number === undefined)
       return this.#lab.views.name?.(id, this.#scenario) ?? commonName(id) ?? id
     return chosen === undefined ? { say: 'guest-name', number } : `${chosen} #${number}`
   }
+}
+
+function guestNumber(id: NodeId): string | undefined {
+  return /^g(\d+)$/.exec(id)?.[1]
 }

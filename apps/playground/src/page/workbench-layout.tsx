@@ -2,6 +2,7 @@ import { createSignal, type JSX, onCleanup, Show } from 'solid-js'
 import { useApp } from './app/context.ts'
 import type { Model } from './app/model.ts'
 import { createSetting } from './app/settings.ts'
+import { greetVisitors } from './live/greeting.ts'
 import { Pictures } from './pictures/pictures.tsx'
 import { StepCaption } from './pictures/step-caption.tsx'
 import { CentreState } from './panels/centre-state.tsx'
@@ -25,6 +26,7 @@ export function Workbench(): JSX.Element {
   const [timelineSize, setTimelineSize] = createSetting('size.line', 200)
   const [spaceTimeSize, setSpaceTimeSize] = createSetting('size.space-time', 420)
   const [windowHeight, setWindowHeight] = createSignal(innerHeight)
+  greetVisitors(model, view)
   const onResize = (): void => {
     setWindowHeight(innerHeight)
   }

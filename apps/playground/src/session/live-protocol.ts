@@ -22,7 +22,12 @@ export const liveLimits = {
   actionsPerSecond: 2,
   actionsAtOnce: 30,
   nameLength: 24,
+  /** A guest's operation. The history keeps every one. */
+  lineLength: 256,
 } as const
+
+/** A page that is attached gets a message at least this often. */
+export const heartbeatMs = 5_000
 
 /** What a live run starts from: a scenario, or only a lab and its settings. */
 export type LiveSource =

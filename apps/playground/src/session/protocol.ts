@@ -174,7 +174,7 @@ export type FromSession =
   | { readonly type: 'history'; readonly operations: readonly OperationCard[] }
   /** The operations of a live run that have begun or ended since the last such message. */
   | { readonly type: 'operations'; readonly changed: readonly OperationCard[] }
-  /** The clients of a live run so far, and the names of all who have acted. */
+  /** The clients of a live run that the pictures show, and the names of all who have acted. */
   | {
       readonly type: 'clients'
       readonly clients: readonly NodeId[]

@@ -111,7 +111,7 @@ test('a page holds two generations at most, and a paused one keeps what it shows
     }
     for (const message of batch) keyframes.observe(message)
     following.catchUp()
-    if (index >= 10) expect(following.shown.run.length).toBeGreaterThan(9 * batchRows)
+    expect(following.shown.run.length).toBeGreaterThan(Math.min(index, 9) * batchRows)
   }
   expect(batches.length).toBeGreaterThan(40)
   expect([paused.shown.run.start, following.shown.run.start > 0]).toEqual([0, true])

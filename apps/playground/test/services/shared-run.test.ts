@@ -72,6 +72,8 @@ describe('a live run of a server with a secret', { timeout: 120_000 }, () => {
     expect(await guest.ask({ type: 'operate', at: 0, line: 'put q 7' })).toMatchObject({
       type: 'done',
     })
+    const long = { type: 'operate', at: 0, line: `put q ${'7'.repeat(300)}` } as const
+    expect(await guest.ask(long)).toMatchObject({ code: 'too-long' })
     const cut = { do: 'cut', from: 'n1', to: 'nobody' } as const
     expect(await guest.ask({ ...crash, fault: cut })).toMatchObject({ type: 'refused' })
     expect(await guest.ask(crash)).toMatchObject({ type: 'done' })
@@ -142,11 +144,11 @@ describe('a live run on loopback', { timeout: 120_000 }, () => {
 
   test('ends when the connection that started it opens a simulation', async () => {
     const { connect, listed } = await serve()
-    const page = await connect({}, 'session')
-    await page.ask(raft)
+    const tab = await connect({}, 'session')
+    await tab.ask(raft)
     expect(await listed()).toHaveLength(1)
     const { scenario } = labNamed('raft').experiments[0] ?? labNamed('raft')
-    expect(await page.ask({ type: 'open', scenario })).toMatchObject({ world: 'simulated' })
+    expect(await tab.ask({ type: 'open', scenario })).toMatchObject({ world: 'simulated' })
     expect(await listed()).toEqual([])
   })
 

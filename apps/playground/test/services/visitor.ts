@@ -15,6 +15,8 @@ export class Visitor {
   /** The number of the row that comes next, and how often rows were skipped without a keyframe. */
   nextRow = 0
   gaps = 0
+  /** How often a keyframe took the place of rows that it had begun to get. */
+  skips = 0
   bytes = 0
   readonly #waiting = new Map<number, (response: FromSession) => void>()
   #requests = 0
@@ -64,7 +66,10 @@ export class Visitor {
   #take(message: FromSession): void {
     Object.assign(this.latest, { [message.type]: message })
     if (message.type === 'opened') this.nextRow = 0
-    if (message.type === 'keyframe') this.nextRow = message.row
+    if (message.type === 'keyframe') {
+      if (this.nextRow > 0 && message.row > this.nextRow) this.skips++
+      this.nextRow = message.row
+    }
     if (message.type === 'rows') {
       const { from, at, sentences } = message.rows
       if (from !== this.nextRow) this.gaps++
@@ -73,6 +78,8 @@ export class Visitor {
         ...sentences.map(([, text]) => text).filter((text) => text.includes('caused')),
       )
     }
-    if ('request' in message) this.#waiting.get(message.request)?.(message)
+    if (!('request' in message)) return
+    this.#waiting.get(message.request)?.(message)
+    this.#waiting.delete(message.request)
   }
 }

@@ -11,6 +11,11 @@ export interface MemberAction {
   readonly run: () => void
 }
 
+/** Only the owner of a live run changes its members. */
+export function mayChangeMembers(model: Model): boolean {
+  return model.live.session()?.isOwner ?? true
+}
+
 /** The name of the node that can join now; `undefined` where none can. */
 export function joiningNode(model: Model): NodeId | undefined {
   const run = model.run()
@@ -27,7 +32,7 @@ export function changeRow(model: Model, run: Run): number {
 /** The actions on a node's membership. */
 export function memberActions(model: Model, node: NodeId): readonly MemberAction[] {
   const run = model.run()
-  if (run?.next === undefined) return []
+  if (run?.next === undefined || !mayChangeMembers(model)) return []
   const row = changeRow(model, run)
   if (!run.nodesAt(row).includes(node)) return []
   const action = (title: string, change: MemberChange): MemberAction => ({

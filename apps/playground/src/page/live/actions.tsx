@@ -1,8 +1,9 @@
+import { personId } from '@lockstep/sim'
 import { Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import type { LiveSession } from '../app/live/live-session.ts'
 import { Collapsible } from '../parts/collapsible.tsx'
-import { texts, translate } from '../texts.ts'
+import { translate } from '../texts.ts'
 import { speakerOf } from '../translate-run.ts'
 import { liveTexts } from './texts.ts'
 
@@ -17,7 +18,7 @@ export function Actions(props: { session: LiveSession }): JSX.Element {
       .toReversed()
       .map(({ at, by, what }) => ({
         at,
-        who: speaker.name(by),
+        who: by === personId ? speaker.say({ say: 'host-name' }) : speaker.name(by),
         what: typeof what === 'string' ? translate(what) : speaker.say(what),
       }))
   }
@@ -37,7 +38,7 @@ export function Actions(props: { session: LiveSession }): JSX.Element {
                   }}
                 >
                   <bdi>{line().who}</bdi>
-                  <span class="meta">{texts.duration(line().at)}</span>
+                  <span class="meta">{liveTexts.moment(line().at)}</span>
                   <span>{line().what}</span>
                 </button>
               </li>

@@ -3,7 +3,6 @@ import { createSignal, type JSX, Show } from 'solid-js'
 import { liveLimits } from '../../session/live-protocol.ts'
 import { useApp } from '../app/context.ts'
 import type { LiveSession } from '../app/live/live-session.ts'
-import { texts } from '../texts.ts'
 import { participantName } from '../translate-run.ts'
 import { Actions } from './actions.tsx'
 import { attempt } from './attempt.ts'
@@ -33,7 +32,7 @@ export function LivePanel(props: { session: LiveSession }): JSX.Element {
                 <Show when={session.isOwner}>{liveTexts.lingers(now().lingerMs)}</Show>
               </p>
               <Show when={model.run()?.start}>
-                {(start) => <p class="meta">{liveTexts.since(texts.duration(start()))}</p>}
+                {(start) => <p class="meta">{liveTexts.since(liveTexts.moment(start()))}</p>}
               </Show>
               <Show when={now().right === 'act'}>
                 <Name session={session} />

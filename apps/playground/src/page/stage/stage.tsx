@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/process'
 import { createEffect, createSignal, type JSX, on, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
+import { mayChangeMembers } from '../app/members.ts'
 import { Menu, type PositionedMenu } from '../parts/menu.tsx'
 import { PaintedCanvas } from '../parts/painted-canvas.tsx'
 import type { Layout } from './geometry.ts'
@@ -77,7 +78,7 @@ export function Stage(props: { only?: readonly NodeId[] | undefined }): JSX.Elem
         </Show>
         <Show when={menu()}>{(at) => <Menu at={at()} close={() => setMenu(undefined)} />}</Show>
       </div>
-      <Show when={hasMembersButton() && controls()} keyed>
+      <Show when={hasMembersButton() && mayChangeMembers(model) && controls()} keyed>
         {({ Members }) => <Members />}
       </Show>
     </>

@@ -5,7 +5,7 @@ import type { Frame } from '../../live/thread-protocol.ts'
 import { encodeFrame } from '../../session/frame.ts'
 import { type LiveRequest, type Right, rights } from '../../session/live-protocol.ts'
 import type { FromSession } from '../../session/protocol.ts'
-import { checkedName } from './guests.ts'
+import { checkedName, checkLine } from './guests.ts'
 import type { LiveRunsOptions } from './live-runs.ts'
 import type { ThreadRequest } from './run-thread.ts'
 import type { Opening, Reason, SharedRun, Viewer } from './shared-run.ts'
@@ -153,6 +153,7 @@ export class Attachment implements Viewer {
         n: pendingMax,
       })
     }
+    if (asked.type === 'operate' && this.right !== 'own') checkLine(asked.line)
     const by = needed[asked.type] === 'watch' ? personId : this.#actor()
     this.#pending++
     const frame = await this.run.thread.request(asked, by)

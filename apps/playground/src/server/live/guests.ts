@@ -58,3 +58,10 @@ export function checkedName(given: string): string {
   if (name !== '' && Array.from(name).length <= n && !hasControls) return name
   throw refusal('bad-name', 'A name has 1 to {n} characters, and no control characters.', { n })
 }
+
+/** Throws a `Refusal` if a guest's operation is too long. */
+export function checkLine(line: string): void {
+  const n = liveLimits.lineLength
+  if (line.length > n)
+    throw refusal('too-long.line', "A guest's operation has at most {n} characters.", { n })
+}

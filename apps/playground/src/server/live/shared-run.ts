@@ -4,6 +4,7 @@ import { refusal } from '@lockstep/process/internal'
 import type { LiveThreadData } from '../../live/thread-protocol.ts'
 import { encodeFrame } from '../../session/frame.ts'
 import {
+  heartbeatMs,
   type LinkRight,
   liveLimits,
   type LiveRunCard,
@@ -48,6 +49,7 @@ export class SharedRun {
   readonly #startedAt = performance.now()
   readonly #viewers = new Set<Viewer>()
   readonly #keys: Partial<Record<LinkRight, string>> = {}
+  readonly #heartbeat = setInterval(() => this.#publishAudience(), heartbeatMs)
   #opening: Opening | undefined
   #linger: { readonly timer: NodeJS.Timeout; readonly endsAt: number } | undefined
   #ending: Promise<void> | undefined
@@ -129,6 +131,7 @@ export class SharedRun {
   end(why: Refusal | Reason): Promise<void> {
     if (this.#ending !== undefined) return this.#ending
     this.#ending = this.thread.end()
+    clearInterval(this.#heartbeat)
     clearTimeout(this.#linger?.timer)
     const viewers = [...this.#viewers]
     this.#viewers.clear()
@@ -150,10 +153,14 @@ export class SharedRun {
     this.#onEvent({ type: 'message', kind: message.type, frame: encodeFrame(message), rows: 0 })
   }
 
+  #publishAudience(): void {
+    this.#publish({ type: 'audience', viewers: this.#viewers.size })
+  }
+
   #onViewersChanged(): void {
     clearTimeout(this.#linger?.timer)
     this.#linger = undefined
-    this.#publish({ type: 'audience', viewers: this.#viewers.size })
+    this.#publishAudience()
     if (this.#viewers.size > 0 || this.isEnded) return
     const { lingerMs } = this.#options
     const timer = setTimeout(() => void this.end(ended()), lingerMs)

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/process'
 import { personId } from '@lockstep/sim'
 import { type Accessor, createSignal, type Setter } from 'solid-js'
-import type { LiveSource } from '../../../session/live-protocol.ts'
+import { heartbeatMs, type LiveSource } from '../../../session/live-protocol.ts'
 import type { FromSession, LocalizedMessage } from '../../../session/protocol.ts'
 import { LiveRecord } from '../../run/live-record.ts'
 import { serverSecret } from '../../session/secret.ts'
@@ -14,6 +14,7 @@ import {
   type SessionMessage,
   type Status,
 } from '../../session/session.ts'
+import { withSilenceLimit } from '../../session/silence.ts'
 import { openSocket, tooLarge } from '../../session/socket.ts'
 import type { Connect } from '../../session/transport.ts'
 import type { Recording } from '../recording.ts'
@@ -68,7 +69,7 @@ export class LiveSession {
     this.key = 'key' in target ? target.key : undefined
     this.status = status
     this.opened = this.#opening.promise
-    this.#client = new SessionClient(connectLive, {
+    this.#client = new SessionClient(withSilenceLimit(connectLive, 6 * heartbeatMs), {
       status: (next) => {
         setStatus(next)
         if (next === 'ready') void this.#attach()
@@ -176,7 +177,11 @@ export class LiveSession {
     if (speech === undefined) return
     const host = this.isOwner ? [] : [[personId, { say: 'host-name' }] as const]
     const all = [...new Map([...speech.names, ...names, ...host])]
-    this.#record?.setHeader({ clients, speech: { ...speech, names: all } })
+    const own = this.client === undefined ? [] : [this.client]
+    this.#record?.setHeader({
+      clients: [...new Set([...clients, ...own])],
+      speech: { ...speech, names: all },
+    })
     this.#show()
   }
 

@@ -1,0 +1,121 @@
+import { startTcpProxy } from '@lockstep/servers'
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { builtPage, startServer } from '../../src/server/server.ts'
+import { en } from '../../src/texts/en.ts'
+import { drawSeldom, findChromium, Playground } from './browser.ts'
+
+const secret = 'the-secret-of-this-test'
+
+describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
+  let playground: Playground
+
+  beforeAll(async () => {
+    const options = { host: '127.0.0.1', port: 0, page: builtPage, live: true, secret }
+    playground = await Playground.on(await startServer(options))
+  })
+
+  afterAll(() => playground.end())
+
+  /** Each page is a browser profile of its own. */
+  async function visit(url: string, errors: string[]): Promise<Page> {
+    const page = await playground.newPage()
+    onTestFinished(() => page.close())
+    // On busy cores, processes take long to start.
+    page.setDefaultTimeout(120_000)
+    page.on('pageerror', (error) => errors.push(error.message))
+    await page.goto(url)
+    await drawSeldom(page)
+    return page
+  }
+
+  async function linkTo(owner: Page, right: 'watch' | 'act'): Promise<string> {
+    await owner.getByTestId(`link-${right}`).click()
+    return owner.getByTestId(`url-${right}`).inputValue()
+  }
+
+  async function type(page: Page, line: string): Promise<void> {
+    await page.getByTestId('console-input').fill(line)
+    await page.getByTestId('console-run').click()
+  }
+
+  test('shares the live shop: a guest buys and kills a leader, a viewer only sees it, and all get one verdict', async () => {
+    const errors: string[] = []
+    const owner = await visit(`${playground.url}?view=experiment&lab=shop#secret=${secret}`, errors)
+    await owner.getByTestId('go-live').click()
+    await owner.waitForURL(/live=/)
+    expect(owner.url()).not.toContain(secret)
+    await owner.getByTestId('starting').waitFor({ state: 'detached' })
+    await owner.reload()
+    await drawSeldom(owner)
+    const guest = await visit(await linkTo(owner, 'act'), errors)
+    const viewer = await visit(await linkTo(owner, 'watch'), errors)
+    await viewer.getByTestId('viewers').getByText('3 viewers').waitFor()
+
+    await guest.getByTestId('guest-name').fill('<b>张三')
+    await guest.keyboard.press('Enter')
+    const leader = guest.locator('[data-group=zookeeper] [data-role=leader]').first()
+    await leader.waitFor()
+    await type(guest, 'buy 1')
+    await guest.getByTestId('console-output').locator('li:not([data-outcome=invoke])').waitFor()
+    const victim = (await leader.getAttribute('data-node')) ?? ''
+    await leader.click()
+    await guest
+      .getByRole('menuitem', { name: en.do.crash('') })
+      .first()
+      .click()
+
+    const deeds = viewer.getByTestId('live-actions').getByRole('button', { name: '<b>张三 #1' })
+    await deeds.filter({ hasText: 'buyer 1 buys' }).waitFor()
+    await deeds.filter({ hasText: 'crashes' }).waitFor()
+    await viewer.locator(`[data-node=${victim}][data-state=down]`).waitFor()
+    await type(viewer, 'buy 2')
+    await viewer.getByText('This link is only for watching.').waitFor()
+    expect(await guest.getByTestId('conclude').count()).toBe(0)
+
+    await owner.getByTestId('conclude').click()
+    const verdicts = await Promise.all(
+      [owner, guest, viewer].map(async (page) => {
+        const chip = page.locator('[data-testid=verdict-chip][data-stage=final]')
+        return [await chip.getAttribute('data-verdict'), await chip.getAttribute('title')]
+      }),
+    )
+    expect(verdicts).toEqual([0, 1, 2].map(() => ['holds', verdicts[0]?.[1]]))
+    await owner.getByTestId('end-live').dblclick()
+    await viewer.getByText('The host has ended the live run.').waitFor()
+    expect(errors).toEqual([])
+  })
+
+  test('finds its run again after a lost connection, and the host finds it on the first page', async () => {
+    const errors: string[] = []
+    const owner = await visit(`${playground.url}#secret=${secret}`, errors)
+    await owner.getByTestId('way-live').click()
+    const link = new URL(await linkTo(owner, 'act'))
+    const proxy = await startTcpProxy(Number(link.port))
+    onTestFinished(() => proxy.close())
+    link.port = String(proxy.port)
+    const guest = await visit(link.href, errors)
+    await guest.locator('[data-role=leader]').waitFor()
+    proxy.cut()
+    await guest.getByText(en.stage.lost).waitFor()
+    proxy.heal()
+    await guest.getByText(en.stage.lost).waitFor({ state: 'detached' })
+    await guest.getByTestId('viewers').getByText('2 viewers').waitFor()
+    await type(guest, 'put back 1')
+    await guest.getByTestId('console-output').locator('[data-outcome=ok]').waitFor()
+
+    await guest.getByTestId('go-live').click()
+    await guest.getByTestId('trace-hash').waitFor()
+    await guest.getByTestId('go-live').click()
+    await guest.getByText('Only the host can start processes here.').waitFor()
+
+    await owner.goto(playground.url)
+    await owner.getByTestId('live-runs').getByRole('link').click()
+    await owner.getByTestId('live-actions').getByText('put back = 1').waitFor()
+    await owner.getByTestId('end-live').click()
+    await owner.getByTestId('live-ended').waitFor()
+    await owner.reload()
+    await owner.getByText('This live run has ended').waitFor()
+    expect(errors).toEqual([])
+  })
+})
