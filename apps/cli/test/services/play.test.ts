@@ -24,11 +24,11 @@ test.for(['SIGINT', 'SIGKILL'] as const)(
       const args = ['play', '--port', '0', '--allow-host', 'lab.example']
       const { child, line, finished } = startLockstep(args, { cwd: folder, env })
       onTestFinished(() => void child.kill('SIGKILL'))
-      const [, url = '', key = ''] = /(http\S+)#secret=(\w+)/.exec(await line('#secret=')) ?? []
+      const [, url = '', secret = ''] = /(http\S+)#secret=(\w+)/.exec(await line('#secret=')) ?? []
       const owner = await Visitor.connect(url)
       const start = { type: 'go-live', lab: 'raft', nodes: 2 } as const
       expect(await owner.ask(start)).toMatchObject({ code: 'forbidden' })
-      await owner.ask({ ...start, key })
+      await owner.ask({ ...start, secret })
       await owner.sees('judged')
       for (const node of ['n1', 'n2'])
         await owner.ask({ type: 'fault', at: 0, fault: { do: 'pause', node } })

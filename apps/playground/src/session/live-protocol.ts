@@ -44,15 +44,16 @@ export type LiveSource =
     }
 
 export type LiveRequest =
-  /** Starts a live cluster of OS processes, and attaches to it. `key` is the server's secret, if it has one. */
-  | ({ readonly type: 'go-live'; readonly request: number; readonly key?: string } & LiveSource)
+  /** Starts a live cluster of OS processes, and attaches to it. `secret` is the server's, if it has one. */
+  | ({ readonly type: 'go-live'; readonly request: number; readonly secret?: string } & LiveSource)
   /** Attaches to a run. The response is its `opened`. */
   | {
       readonly type: 'attach'
       readonly request: number
       readonly run: string
-      /** The key of a link, or the server's secret. */
+      /** The key of a link. The page then has that link's right, whatever else it shows. */
       readonly key?: string
+      readonly secret?: string
       /** A random string that the page keeps, so that a guest stays the same client after a reload. */
       readonly visitor?: string
     }

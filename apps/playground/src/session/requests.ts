@@ -131,7 +131,7 @@ const schema = v.variant('type', [
   v.strictObject({
     type: v.literal('go-live'),
     request,
-    key: v.exactOptional(key),
+    secret: v.exactOptional(key),
     lab: id,
     nodes: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(liveLimits.nodes)),
     settings: v.exactOptional(v.looseObject({})),
@@ -140,7 +140,7 @@ const schema = v.variant('type', [
   v.strictObject({
     type: v.literal('go-live'),
     request,
-    key: v.exactOptional(key),
+    secret: v.exactOptional(key),
     scenario: v.looseObject({}),
     experiment: v.exactOptional(name),
   }),
@@ -149,6 +149,7 @@ const schema = v.variant('type', [
     request,
     run: key,
     key: v.exactOptional(key),
+    secret: v.exactOptional(key),
     visitor: v.exactOptional(key),
   }),
   v.strictObject({ type: v.literal('rename'), request, name }),

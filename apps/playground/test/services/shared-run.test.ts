@@ -29,7 +29,7 @@ async function serve(options: Partial<ServerOptions> = {}) {
     (await fetch(`${server.url}live`, { headers: { 'lockstep-secret': key } })).json()
   const owner = await connect()
   const start = async () => {
-    await owner.ask({ ...raft, ...(options.secret && { key: secret }) })
+    await owner.ask({ ...raft, ...(options.secret && { secret }) })
     await owner.sees('judged')
     return owner.latest.attached?.run ?? ''
   }
@@ -42,9 +42,9 @@ describe('a live run of a server with a secret', { timeout: 120_000 }, () => {
     const run = await start()
     const [watch, act] = [await owner.issue('watch'), await owner.issue('act')]
     const [stranger, viewer, guest] = await Promise.all([connect(), connect(), connect()])
-    for (const key of [{}, { key: watch }, { key: act }, { key: secret.slice(1) }])
-      expect(await stranger.ask({ ...raft, ...key })).toMatchObject({ code: 'forbidden' })
-    for (const key of [{}, { key: '' }, { key: run }])
+    for (const shown of [{}, { secret: watch }, { secret: act }, { secret: secret.slice(1) }])
+      expect(await stranger.ask({ ...raft, ...shown })).toMatchObject({ code: 'forbidden' })
+    for (const key of [{}, { key: '' }, { key: run }, { secret: act }, { key: '', secret }])
       expect(await stranger.ask({ type: 'attach', run, ...key })).toMatchObject({
         code: 'forbidden',
       })
@@ -114,12 +114,12 @@ describe('a live run of a server with a secret', { timeout: 120_000 }, () => {
       })
     const late = await connect()
     expect(await late.ask({ type: 'attach', run, key })).toMatchObject({ code: 'too-many' })
-    expect(await late.ask({ ...raft, key: secret })).toMatchObject({ code: 'too-many' })
+    expect(await late.ask({ ...raft, secret })).toMatchObject({ code: 'too-many' })
     // Connections that attach to nothing give way to newer ones.
     const oldest = once((await connect()).socket, 'close')
     for (let count = 0; count < 260; count++) await connect()
     await oldest
-    expect(await (await connect()).ask({ type: 'attach', run, key: secret })).toMatchObject({
+    expect(await (await connect()).ask({ type: 'attach', run, secret })).toMatchObject({
       type: 'opened',
     })
   })
@@ -133,7 +133,8 @@ describe('a live run on loopback', { timeout: 120_000 }, () => {
     const again = await connect()
     owner.socket.terminate()
     await expect.poll(listed).toMatchObject([{ viewers: 0, endsInMs: expect.any(Number) }])
-    await again.ask({ type: 'attach', run })
+    // The browser may still have the secret of an earlier server at this address.
+    await again.ask({ type: 'attach', run, secret })
     expect(await listed()).toEqual([expect.not.objectContaining({ endsInMs: expect.anything() })])
     expect(await again.ask({ type: 'operate', at: 0, line: 'get q' })).toMatchObject({
       text: 'get q → 7',

@@ -5,7 +5,7 @@ let kept: string | undefined
 
 /** Takes `#secret=…` out of the address, which a class may see on a screen, and keeps it for this host. */
 export function takeSecret(): void {
-  const given = /^#secret=(.+)/.exec(location.hash)?.[1]
+  const given = /^#secret=([!-~]{1,200})$/.exec(location.hash)?.[1]
   if (given === undefined) return
   kept = given
   history.replaceState(null, '', location.pathname + location.search)

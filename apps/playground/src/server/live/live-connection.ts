@@ -72,8 +72,8 @@ export class LiveConnection {
     return this.#attachment.handle(request as AttachedRequest)
   }
 
-  #start(runs: LiveRuns, { type: _type, request, key, ...source }: RequestOf<'go-live'>): void {
-    if (!runs.isOwner(key, this.#options.isForwarded)) {
+  #start(runs: LiveRuns, { type: _type, request, secret, ...source }: RequestOf<'go-live'>): void {
+    if (!runs.isOwner(secret, this.#options.isForwarded)) {
       throw refusal(
         'forbidden.start',
         'Only the host can start processes here. If that is you, open the address with the secret that the server printed.',
@@ -84,14 +84,12 @@ export class LiveConnection {
     this.#attach(runs, { run: this.#started, right: 'own', request, visitor: newKey() })
   }
 
-  #join(runs: LiveRuns, { request, run: id, key, visitor = newKey() }: RequestOf<'attach'>): void {
+  #join(runs: LiveRuns, asked: RequestOf<'attach'>): void {
+    const { request, run: id, key, secret, visitor = newKey() } = asked
     const run = runs.find(id)
     if (run === undefined)
       throw refusal('ended.unknown', 'This live run has ended, or its address is incomplete.')
-    // A link gives only its own right, also on a server without a secret.
-    const isOwner =
-      runs.isOwner(key, this.#options.isForwarded) &&
-      (key === undefined || runs.options.secret !== undefined)
+    const isOwner = key === undefined && runs.isOwner(secret, this.#options.isForwarded)
     const right = isOwner ? 'own' : run.rightOf(key)
     if (right === undefined) {
       throw refusal(

@@ -24,13 +24,10 @@ export class LiveRuns {
     this.options = options
   }
 
-  /**
-   * Whether a visitor may start runs, and owns them all. Without a secret, that is every visitor who came directly
-   * and shows no link's key.
-   */
-  isOwner(key: string | undefined, isForwarded: boolean): boolean {
+  /** Whether a visitor may start runs, and owns them all. Without a secret, that is every visitor who came directly. */
+  isOwner(shown: string | undefined, isForwarded: boolean): boolean {
     const { secret } = this.options
-    return secret === undefined ? !isForwarded : isKey(key, secret)
+    return secret === undefined ? !isForwarded : isKey(shown, secret)
   }
 
   get cards(): readonly LiveRunCard[] {

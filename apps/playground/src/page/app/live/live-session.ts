@@ -111,14 +111,15 @@ export class LiveSession {
 
   async #attach(): Promise<void> {
     const { target } = this.#options
-    const key = this.key ?? serverSecret()
+    const { key } = this
+    const secret = key === undefined ? serverSecret() : undefined
     const run = this.latest('attached')?.run
     const to = run === undefined ? target : { run }
     try {
       await this.#client.request({
-        ...(key !== undefined && { key }),
+        ...(secret !== undefined && { secret }),
         ...('run' in to
-          ? { type: 'attach', run: to.run, visitor: visitorId() }
+          ? { type: 'attach', run: to.run, visitor: visitorId(), ...(key !== undefined && { key }) }
           : { type: 'go-live', ...to.source }),
       })
       this.#opening.resolve()
