@@ -122,7 +122,10 @@ function cutShortVerdict({ escaped, limit, impossible }: Evidence): Verdict | un
  * After the heal every client must finish, every final read must succeed, and every replica must catch up.
  * `undefined` if the cluster has lost its quorum, because no progress is promised then.
  */
-function livenessVerdict(history: History, evidence: Evidence): Verdict | undefined {
+export function livenessVerdict(
+  history: History,
+  evidence: Pick<Evidence, 'unfinished' | 'lagging' | 'steps' | 'hasLostQuorum'>,
+): Verdict | undefined {
   const { unfinished, lagging = [], steps } = evidence
   const by = 'liveness'
   if (evidence.hasLostQuorum === true) return undefined

@@ -1,58 +1,217 @@
+import type { HistoryEvent } from '@lockstep/process'
+import { Semaphore } from '@lockstep/process/async'
 import { refusal } from '@lockstep/process/internal'
-import { judgeHistory, worstOf } from '@lockstep/sim'
-import type { LiveVerdictRequest } from '../session/live-verdict-protocol.ts'
+import type { ResolvedScenario } from '@lockstep/sim'
+import type {
+  ConclusionProgress,
+  HistoryPart,
+  LiveStanding,
+  LiveVerdictRequest,
+  Stage,
+} from '../session/live-verdict-protocol.ts'
+import { localizedMessage } from '../session/localized-message.ts'
 import type { FromSession, ToSession } from '../session/protocol.ts'
+import type { RuleVerdict } from '../session/system.ts'
 import type { LiveDriver } from './driver.ts'
+import { LiveFigures } from './figures.ts'
+import { CheckerThread } from './verdict/checker-thread.ts'
+import { healAndReadBack, recordPhase } from './verdict/conclusion.ts'
+import { HistoryFile } from './verdict/history-file.ts'
+import { checksOff, silentCheckers, withEvidence } from './verdict/report.ts'
+import { VerdictLog } from './verdict/verdict-log.ts'
 import type { LiveWorld } from './world.ts'
 
 const everyMs = 1_000
-/** The maximum fraction of time spent checking. */
-const share = 0.1
+/** The maximum fraction of time spent checking. The nodes need the machine's cores too. */
+const share = 0.2
+/** Every page gets the progress of the final reads, of which there may be thousands. */
+const progressEveryMs = 250
 
 /** The requests that the checker answers. */
 export type CheckerRequest = LiveVerdictRequest | Extract<ToSession, { readonly type: 'figures' }>
 
-/** Periodically checks a live cluster's growing client history. */
+export interface LiveCheckerOptions {
+  readonly scenario: ResolvedScenario
+  /** The file of a lab that is not an area. */
+  readonly labFile: string | undefined
+  /** Aborts when the run ends. */
+  readonly signal: AbortSignal
+}
+
+/** Checks a live cluster's growing history, gives its final verdict, and tells the pages where it stands. */
 export class LiveChecker {
   readonly #world: LiveWorld
   readonly #driver: LiveDriver
-  /** The number of events already checked. */
-  #checkedCount = 0
-  #nextMs = 0
+  readonly #options: LiveCheckerOptions
+  readonly #thread: CheckerThread
+  readonly #log: VerdictLog
+  readonly #figures: LiveFigures
+  readonly #off: LiveStanding['off']
+  readonly #file = new HistoryFile()
+  readonly #checks = new Semaphore()
+  /** The history under the names that the checkers see, up to the last check. */
+  readonly #events: HistoryEvent[] = []
+  #operations = 0
+  #verdicts: readonly RuleVerdict[] = []
+  #stage: Stage = 'running'
+  #progress: ConclusionProgress | undefined
+  #conclusion: Promise<void> | undefined
+  #checkDueMs = 0
+  #progressDueMs = 0
 
-  constructor(world: LiveWorld, driver: LiveDriver) {
+  constructor(world: LiveWorld, driver: LiveDriver, options: LiveCheckerOptions) {
+    const { lab } = world
     this.#world = world
     this.#driver = driver
+    this.#options = options
+    this.#thread = new CheckerThread({ lab, labFile: options.labFile })
+    this.#log = new VerdictLog(lab, (index, check) => this.#thread.run(this.#events, index, check))
+    this.#figures = new LiveFigures(world)
+    this.#off = checksOff(lab, options.scenario)
+    this.#publish()
   }
 
   /** Resolves with the response. Throws a `Refusal`. */
-  async handle(_request: CheckerRequest): Promise<FromSession> {
-    throw refusal('not-live.edit', 'A live cluster has no scenario to edit. Simulate it first.')
+  async handle(asked: CheckerRequest): Promise<FromSession> {
+    const { request } = asked
+    if (asked.type === 'figures')
+      return { type: 'figures', request, figures: this.#figures.current(), faults: [] }
+    if (asked.type === 'save-history') {
+      const part = asked.part ?? (await this.#snapshot())
+      return { type: 'history-text', request, ...this.#file.read(part) }
+    }
+    await this.conclude()
+    const done = localizedMessage('The verdict is final.', { say: 'concluded' })
+    return { type: 'done', request, ...done }
+  }
+
+  /**
+   * Heals, reads everything back, and resolves when the pages have the final verdict. A call during a conclusion
+   * joins it. Rejects if the run ends first, or if the cluster cannot be healed; the run then goes on.
+   */
+  conclude(): Promise<void> {
+    this.#conclusion ??= this.#conclude().finally(() => {
+      this.#conclusion = undefined
+    })
+    return this.#conclusion
   }
 
   /** Called before a person's fault, operation or membership change. Throws a `Refusal` if it must not happen now. */
   beforeAction(): void {
+    if (this.#stage === 'concluding')
+      throw refusal('concluding', 'The run is being concluded. Try again after the final verdict.')
+    if (this.#stage === 'final') this.#reopen()
     this.#driver.start()
   }
 
-  /** Runs the checkers if they are due and there are new events. */
+  /** Starts a check if one is due and there is something new. */
   tick(): void {
-    const { lab, feed, clients } = this.#world
-    const began = performance.now()
-    const { events } = clients.history
-    if (began < this.#nextMs || events.length === this.#checkedCount) return
-    this.#checkedCount = events.length
-    const verdicts = judgeHistory(lab, events)
+    const { events, finalFrom } = this.#log.last
+    const hasGrown = this.#world.clients.history.events.length > events
+    if (hasGrown && this.#stage === 'final') this.#reopen()
+    const isStale = hasGrown || finalFrom !== undefined
+    if (isStale && this.#stage === 'running' && performance.now() >= this.#checkDueMs) {
+      this.#checkDueMs = Number.POSITIVE_INFINITY
+      void this.#checkProvisionally()
+    }
+  }
+
+  end(): Promise<void> {
+    return this.#thread.end()
+  }
+
+  async #conclude(): Promise<void> {
+    const { scenario, signal } = this.#options
+    this.#driver.stop()
+    this.#stage = 'concluding'
+    try {
+      const onProgress = (progress: ConclusionProgress): void => this.#advance(progress)
+      const finalFrom = await healAndReadBack({ world: this.#world, scenario, signal, onProgress })
+      this.#advance({ step: 'checking' })
+      await this.#checks.run(async () => {
+        await this.#check(finalFrom)
+        signal.throwIfAborted()
+        recordPhase(this.#world, 'end')
+        this.#enter('final')
+      })
+    } catch (error) {
+      if (signal.aborted) throw refusal('ended', 'This live run has ended.')
+      this.#reopen()
+      this.#driver.start()
+      throw error
+    }
+  }
+
+  #advance(progress: ConclusionProgress): void {
+    const isDue = progress.step !== this.#progress?.step || performance.now() >= this.#progressDueMs
+    this.#progress = progress
+    if (!isDue) return
+    this.#progressDueMs = performance.now() + progressEveryMs
+    this.#publish()
+  }
+
+  #reopen(): void {
+    recordPhase(this.#world, 'faults')
+    this.#enter('running')
+  }
+
+  #enter(stage: Stage): void {
+    this.#stage = stage
+    this.#progress = undefined
+    this.#publish()
+  }
+
+  #checkProvisionally(): Promise<void> {
+    return this.#checks.run(async () => {
+      const began = performance.now()
+      if (this.#stage !== 'final') {
+        await this.#check(undefined)
+        this.#publish()
+      }
+      const now = performance.now()
+      this.#checkDueMs = now + Math.max(everyMs, (now - began) / share)
+    })
+  }
+
+  /** The file has every operation so far, so the pages get the verdict on all of them first. */
+  async #snapshot(): Promise<HistoryPart> {
+    await this.#checkProvisionally()
+    return this.#file.begin(this.#world.lab.name, this.#log.checks, this.#events)
+  }
+
+  async #check(finalFrom: number | undefined): Promise<void> {
+    const { lab, clients } = this.#world
+    const events = this.#events
+    const added = clients.history.events.slice(events.length)
+    for (const event of added) events.push(clients.bySession(event))
+    await this.#log.check(events, {
+      events: events.length,
+      ...(finalFrom !== undefined && { finalFrom }),
+    })
+    this.#operations += added.filter(({ type }) => type === 'invoke').length
+    this.#verdicts = this.#log.verdicts.map((one) => withEvidence(one, lab, clients.history.events))
+  }
+
+  #publish(): void {
+    if (this.#options.signal.aborted) return
+    const { lab, feed } = this.#world
+    const [stage, progress, verdicts] = [this.#stage, this.#progress, this.#verdicts]
+    const { verdict } = this.#log
     feed.send({
       type: 'judged',
-      verdict: worstOf(verdicts),
+      verdict: verdicts.find(({ rule }) => rule === verdict.rule) ?? verdict,
       verdicts,
       traceHash: undefined,
       steps: feed.length,
       end: feed.now(),
       marks: Object.fromEntries(feed.marks),
+      live: {
+        stage,
+        ...(progress && { progress }),
+        operations: this.#operations,
+        ...silentCheckers(lab, verdicts, stage === 'final'),
+        off: this.#off,
+      },
     })
-    const took = performance.now() - began
-    this.#nextMs = performance.now() + Math.max(everyMs, took / share)
   }
 }

@@ -36,6 +36,8 @@ export class LiveClients {
   readonly history: LiveHistory
   readonly #options: LiveClientsOptions
   readonly #members = new Map<NodeId, Member>()
+  /** The ids of the operations that `operate` ran. */
+  readonly #alone = new Set<number>()
   #invoked = 0
 
   constructor(options: LiveClientsOptions) {
@@ -76,7 +78,20 @@ export class LiveClients {
       })
     }
     const { client, record, operations } = this.#member(id)
-    return operations.run(() => client.operate(op, record))
+    const invoke = (begun: unknown): number => {
+      const number = record.invoke(begun)
+      this.#alone.add(number)
+      return number
+    }
+    return operations.run(() => client.operate(op, { ...record, invoke }))
+  }
+
+  /**
+   * An event as the checkers must see it. `operate` starts the lab's client anew, so each of its operations has a
+   * session of its own, and owes nothing to the watches or the reads of the one before.
+   */
+  bySession(event: HistoryEvent): HistoryEvent {
+    return this.#alone.has(event.id) ? { ...event, client: `${event.client}.${event.id}` } : event
   }
 
   /** Resolves when the operations that were given to `operate` have ended. Those of a paused client do not. */

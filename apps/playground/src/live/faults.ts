@@ -4,7 +4,10 @@ import { refusal } from '@lockstep/process/internal'
 import type { Lab } from '@lockstep/sim'
 import { translatedBy } from '../session/localized-message.ts'
 import type { LiveClients } from './clients.ts'
+import type { AppliedFault } from './fault-spans.ts'
 import type { LiveFeed } from './feed.ts'
+
+const appliedMax = 200
 
 export interface LiveFaultsOptions {
   readonly lab: Lab
@@ -15,6 +18,8 @@ export interface LiveFaultsOptions {
 
 /** Injects faults into the processes and the clients of a live run. */
 export class LiveFaults {
+  /** The newest faults, for the charts. */
+  readonly applied: AppliedFault[] = []
   readonly #options: LiveFaultsOptions
 
   constructor(options: LiveFaultsOptions) {
@@ -25,6 +30,7 @@ export class LiveFaults {
   async apply(fault: Fault): Promise<Fault> {
     const { cluster, clients, feed } = this.#options
     const resolved = await this.#resolveTarget(fault)
+    const at = feed.now()
     const client = 'node' in resolved ? clients.find(resolved.node) : undefined
     if (client === undefined) await cluster.apply(resolved)
     else {
@@ -32,6 +38,7 @@ export class LiveFaults {
       feed.record({ kind: kindOf(resolved), node: client.id })
     }
     if (resolved.do === 'heal') clients.heal()
+    if (this.applied.push({ at, fault: resolved }) > appliedMax) this.applied.shift()
     return resolved
   }
 

@@ -26,6 +26,8 @@ export class LiveFeed {
   readonly send: Send
   /** How often each coverage mark was reached. */
   readonly marks: Map<string, number> = new Map()
+  /** Called with every row, in order. */
+  readonly observers: ((event: TraceEvent) => void)[] = []
   readonly #lab: Lab
   readonly #rows: RowsBuilder
   readonly #trace: LiveTrace
@@ -103,6 +105,7 @@ export class LiveFeed {
     const isFree = isDue && this.#lab.views.sentence(event) === undefined
     this.#rows.add(event, isFree ? this.#notes.shift() : undefined)
     if (event.kind === 'mark') this.marks.set(event.name, (this.marks.get(event.name) ?? 0) + 1)
+    for (const observe of this.observers) observe(event)
     this.#events.set(event.row, event)
     this.#events.delete(event.row - eventsMax)
   }

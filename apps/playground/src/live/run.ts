@@ -138,6 +138,7 @@ export class LiveRun {
     clearInterval(this.#ticking)
     this.#running?.driver.stop()
     this.#running?.inspector.end()
+    await this.#running?.checker.end()
     await this.#running?.members?.end()
     await this.#running?.world.clients.close()
     await this.#cluster?.stop()
@@ -200,7 +201,11 @@ export class LiveRun {
       driver,
       members,
       inspector: new LiveInspector(cluster, lab, feed.startedAt),
-      checker: new LiveChecker(world, driver),
+      checker: new LiveChecker(world, driver, {
+        scenario: this.#plan.scenario,
+        labFile: this.#options.labFile,
+        signal: this.#shutdown.signal,
+      }),
       actions: new LiveActions(world, this.#people, members),
     }
   }

@@ -1,6 +1,22 @@
-import type { History } from '@lockstep/process'
-import type { Views } from '@lockstep/sim'
-import type { OperationCard } from './protocol.ts'
+import type { History, HistoryEvent, NodeId } from '@lockstep/process'
+import type { Label, Views } from '@lockstep/sim'
+
+export interface OperationCard {
+  readonly id: number
+  readonly client: NodeId
+  /** 'put x = 3', and with the outcome once it is known: 'get x → 3'. */
+  readonly text: string
+  /** The request alone, without the outcome. */
+  readonly asked: string
+  /** The language-independent forms of `text` and `asked`, if the lab reports its operations. */
+  readonly label?: Label
+  readonly askedLabel?: Label
+  /** The name under which its spans are reported. */
+  readonly request?: string
+  readonly invokedAt: number
+  readonly endedAt: number | undefined
+  readonly outcome: HistoryEvent['type']
+}
 
 /** The operations of the clients as cards, in the order in which they began. */
 export function historyCards(

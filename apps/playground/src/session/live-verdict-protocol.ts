@@ -1,7 +1,45 @@
 /** The part of the session protocol that serves the checks of a live run. */
 
 export type LiveVerdictRequest =
-  /** Heals, reads everything back, and gives the final verdict. */
+  /** Heals, reads everything back, and gives the final verdict. `done` follows the final `judged`. */
   | { readonly type: 'conclude'; readonly request: number }
-  /** Requests the history as a file that `lockstep judge` reads. */
-  | { readonly type: 'save-history'; readonly request: number }
+  /** Requests the history as a file that `lockstep judge` reads: its first part, or the one that `next` named. */
+  | { readonly type: 'save-history'; readonly request: number; readonly part?: HistoryPart }
+
+/** A place in one snapshot of the history. */
+export interface HistoryPart {
+  readonly snapshot: number
+  readonly line: number
+}
+
+/** A part of the history's file. A socket must not queue many megabytes, so the page asks for one after another. */
+export interface HistoryText {
+  readonly type: 'history-text'
+  readonly request: number
+  readonly text: string
+  /** Absent in the last part. */
+  readonly next?: HistoryPart
+}
+
+/** A verdict is provisional unless the stage is `final`. */
+export type Stage = 'running' | 'concluding' | 'final'
+
+/** How far a conclusion has come. */
+export type ConclusionProgress =
+  | { readonly step: 'healing' | 'settling' | 'checking' }
+  | { readonly step: 'reading'; readonly done: number; readonly of: number }
+
+/** What a live run adds to its `judged`. */
+export interface LiveStanding {
+  readonly stage: Stage
+  /** Present while the run concludes. */
+  readonly progress?: ConclusionProgress
+  /** How many operations the checkers have seen. */
+  readonly operations: number
+  /** The checkers without a verdict that wait for the final reads. */
+  readonly waiting: readonly string[]
+  /** The other checkers without a verdict. The history has nothing for them. */
+  readonly idle: readonly string[]
+  /** The lab's checks that only a simulation can make. */
+  readonly off: readonly ('invariants' | 'replicas' | 'demands')[]
+}

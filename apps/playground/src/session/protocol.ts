@@ -1,13 +1,5 @@
 // Over 450 lines: the messages and the cards that they carry refer to each other.
-import type {
-  Fact,
-  Fault,
-  HistoryEvent,
-  Milliseconds,
-  NodeId,
-  TraceKind,
-  Verdict,
-} from '@lockstep/process'
+import type { Fact, Fault, Milliseconds, NodeId, TraceKind, Verdict } from '@lockstep/process'
 import type { ClassPicture, SequenceDiagram, StateGraph, TracedBox } from '@lockstep/patterns/lab'
 import type {
   AreaWords,
@@ -29,9 +21,12 @@ import type {
 import type { Hit } from '../search/lesson-search.ts'
 import type { DesignRequest, DesignResponse } from './design-protocol.ts'
 import type { Editing, ExperimentRequest, ExperimentResponse } from './experiment-protocol.ts'
+import type { OperationCard } from './history-cards.ts'
 import type { LiveMessage, LiveRequest, Right } from './live-protocol.ts'
-import type { LiveVerdictRequest } from './live-verdict-protocol.ts'
+import type { HistoryText, LiveStanding, LiveVerdictRequest } from './live-verdict-protocol.ts'
 import type { RuleVerdict, SystemOutline } from './system.ts'
+
+export type { OperationCard }
 
 /**
  * The messages between the page and its session.
@@ -106,6 +101,7 @@ export type FromSession =
   | ExperimentResponse
   | DesignResponse
   | LiveMessage
+  | HistoryText
   | Attachment
   | Keyframe
   /** The first message on every connection. */
@@ -185,13 +181,14 @@ export type FromSession =
   /** The run is complete. A live cluster sends this after every check. */
   | {
       readonly type: 'judged'
-      readonly verdict: Verdict
+      readonly verdict: RuleVerdict
       readonly verdicts: readonly RuleVerdict[]
       readonly traceHash: string | undefined
       readonly steps: number
       /** Microseconds. */
       readonly end: number
       readonly marks: Readonly<Record<string, number>>
+      readonly live?: LiveStanding
     }
   | {
       readonly type: 'views'
@@ -439,23 +436,6 @@ export interface SummaryChange {
 /** A summary with its note written out. */
 export interface ShownSummary extends Summary {
   readonly note: string
-}
-
-export interface OperationCard {
-  readonly id: number
-  readonly client: NodeId
-  /** 'put x = 3', and with the outcome once it is known: 'get x → 3'. */
-  readonly text: string
-  /** The request alone, without the outcome. */
-  readonly asked: string
-  /** The language-independent forms of `text` and `asked`, if the lab reports its operations. */
-  readonly label?: Label
-  readonly askedLabel?: Label
-  /** The name under which its spans are reported. */
-  readonly request?: string
-  readonly invokedAt: number
-  readonly endedAt: number | undefined
-  readonly outcome: HistoryEvent['type']
 }
 
 export interface NodeView {

@@ -158,7 +158,12 @@ const schema = v.variant('type', [
     right: v.picklist(['watch', 'act']),
     do: v.picklist(['issue', 'withdraw']),
   }),
-  v.strictObject({ type: v.picklist(['end-live', 'conclude', 'save-history']), request }),
+  v.strictObject({ type: v.picklist(['end-live', 'conclude']), request }),
+  v.strictObject({
+    type: v.literal('save-history'),
+    request,
+    part: v.exactOptional(v.strictObject({ snapshot: request, line: request })),
+  }),
   v.strictObject({ type: v.literal('fault'), request, at, fault: faultSchema }),
   v.strictObject({
     type: v.literal('operate'),

@@ -6,6 +6,7 @@ import {
   labFor,
   type ResolvedScenario,
 } from '@lockstep/sim'
+import type { OperationCard } from './history-cards.ts'
 
 /** What the picture of a composed lab's architecture needs to know of a run. */
 export interface SystemOutline {
@@ -17,8 +18,12 @@ export interface SystemOutline {
   readonly rules: readonly string[]
 }
 
-/** A verdict that holds does not name its checker, so those of a composed lab get the name as `rule`. */
-export type RuleVerdict = Verdict & { readonly rule?: string }
+/** A verdict that holds does not name its checker, so those of a composed lab or a live run get the name as `rule`. */
+export type RuleVerdict = Verdict & {
+  readonly rule?: string
+  /** The operations of a live run's violation. A page holds only the newest of the others. */
+  readonly evidence?: readonly OperationCard[]
+}
 
 /** The part of the message `opened` that only a composed lab has. */
 export function systemOf(lab: Lab, scenario: ResolvedScenario): { system?: SystemOutline } {

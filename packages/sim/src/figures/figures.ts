@@ -3,6 +3,7 @@ import type { Fact, Milliseconds } from '@lockstep/process'
 import type { Run } from '../execution.ts'
 import { faultReport } from '../faults/report.ts'
 import type { Lab } from '../lab/lab.ts'
+import { type CountedEvents, EventCounts } from './event-counts.ts'
 import { longestOutage, type Outage } from './outage.ts'
 import { type OperationFigures, operationFigures, type Sample, samplesOf } from './samples.ts'
 
@@ -55,14 +56,39 @@ export function figuresOf<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   run: Run<Config, Op, Value>,
 ): Figures {
-  const samples = samplesOf(lab, run)
+  const samples = samplesOf(lab, run, run.scenario.work.timeoutMs)
   const [from, to] = periodOf(run, samples)
+  const counts = new EventCounts(lab.form?.leaderMark)
+  for (const event of run.trace.events()) {
+    if (event.at > to) break
+    counts.add(event, event.at >= from)
+  }
+  const faults = (run.faults ?? [])
+    .filter(({ hasEffect, refusal }) => hasEffect && refusal === undefined)
+    .map(({ at, end, fault }) => ({
+      fromMs: at / 1000,
+      toMs: end === undefined ? null : end.at / 1000,
+      fact: faultReport(fault),
+    }))
+  return figuresFrom({ samples, from, to, counts: counts.snapshot(), faults })
+}
+
+/** What was measured in a run, simulated or live. The period is in microseconds. */
+interface Measured {
+  readonly samples: readonly Sample[]
+  readonly from: number
+  readonly to: number
+  readonly counts: CountedEvents
+  readonly faults: readonly FaultSpan[]
+}
+
+export function figuresFrom({ samples, from, to, counts, faults }: Measured): Figures {
   const answered = samples.filter((one) => one.outcome === 'answered' && one.end <= to).length
   const cost = (count: number): Cost => ({
     count,
     perOperation: answered === 0 ? null : rounded(count / answered),
   })
-  const { types, syncs, elections } = countEvents(run, from, to, lab.form?.leaderMark)
+  const { types, syncs, elections } = counts
   const messages = [...types.values()].reduce((sum, count) => sum + count, 0)
   const names = [...new Set(samples.map(({ name }) => name))].sort()
   return {
@@ -75,7 +101,7 @@ export function figuresOf<Config, Op, Value>(
     lateAnswers: samples.filter((one) => one.outcome === 'answered').length - answered,
     answersPerSecond: perSecond(answered, to - from),
     longestOutage: longestOutage(samples, to),
-    leaderChanges: lab.form?.leaderMark === undefined ? null : Math.max(0, elections - 1),
+    leaderChanges: elections === null ? null : Math.max(0, elections - 1),
     messages: {
       ...cost(messages),
       types: Object.fromEntries(
@@ -84,13 +110,7 @@ export function figuresOf<Config, Op, Value>(
     },
     syncs: cost(syncs),
     ...intervalsOf(samples, from, to),
-    faults: (run.faults ?? [])
-      .filter(({ hasEffect, refusal }) => hasEffect && refusal === undefined)
-      .map(({ at, end, fault }) => ({
-        fromMs: at / 1000,
-        toMs: end === undefined ? null : end.at / 1000,
-        fact: faultReport(fault),
-      })),
+    faults,
   }
 }
 
@@ -108,26 +128,6 @@ function periodOf(
   if (samples.length === 0 && load === undefined) to = healMs * 1000
   // A run may have been cut short at its limit.
   return [Math.min(from, runEnd), Math.min(to, runEnd)]
-}
-
-/** Messages by type and syncs within the period, and the elections that were won until its end. */
-function countEvents(
-  { trace }: Run<unknown>,
-  from: number,
-  to: number,
-  leaderMark: string | undefined,
-): { types: ReadonlyMap<string, number>; syncs: number; elections: number } {
-  const types = new Map<string, number>()
-  let syncs = 0
-  let elections = 0
-  for (const { at, kind, name, node, peer } of trace.events()) {
-    if (at > to) break
-    if (kind === 'mark' && name === leaderMark) elections++
-    if (at < from) continue
-    if (kind === 'sync') syncs++
-    else if (kind === 'send' && node !== peer) types.set(name, (types.get(name) ?? 0) + 1)
-  }
-  return { types, syncs, elections }
 }
 
 function intervalsOf(

@@ -30,7 +30,8 @@ export interface OperationFigures {
 /** All operations but the final reads, in the order of their starts. */
 export function samplesOf<Config, Op, Value>(
   { form }: Lab<Config, Op, Value>,
-  { history, load, scenario, end: runEnd }: Run<Config, Op, Value>,
+  { history, load, end: runEnd }: Pick<Run<Config, Op, Value>, 'history' | 'load' | 'end'>,
+  unsentTimeoutMs: Milliseconds = 0,
 ): readonly Sample[] {
   const nameOf = (op: Op): string => form?.nameOf?.(op) ?? typeOf(op)
   const samples = new Map<number, Sample>()
@@ -55,7 +56,7 @@ export function samplesOf<Config, Op, Value>(
     }
   }
   const unsent = (load?.unsent ?? []).map(([start, op]): Sample => {
-    const end = Math.min(runEnd, start + scenario.work.timeoutMs * 1000)
+    const end = Math.min(runEnd, start + unsentTimeoutMs * 1000)
     return { name: nameOf(op), start, end, outcome: 'unanswered', isOfLoad: true }
   })
   return [...samples.values(), ...unsent].sort((a, b) => a.start - b.start)

@@ -144,6 +144,7 @@ export class Recording {
       case 'swept':
       case 'form':
       case 'figures':
+      case 'history-text':
       case 'measured':
       case 'unbroken':
       case 'planned':

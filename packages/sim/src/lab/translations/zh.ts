@@ -38,6 +38,8 @@ export const commonTranslationsZh: Sentences = {
   'setting.attemptTimeoutMs': '客户端等待单个节点',
   'sim.failure-missed': '故障没有命中任何目标，这次运行没有检验到它',
   'checker.failure': '故障命中',
+  'sim.checker-failed': '无法判定：检查器出错：{why}',
+  'sim.checker-gave-up': '无法判定：检查器在 {seconds} 秒后放弃',
   'sim.nothing-yet': '还没有可以检查的内容。',
   'sim.impossible': '调度序列中的第 {n} 个事件无法发生，因此运行跳过了其余事件',
   'sim.escaped': '客户端 {client} 在等待模拟世界之外的东西',

@@ -1,0 +1,69 @@
+import type { TraceEvent } from '@lockstep/process'
+import { type Figures, finalReaderId } from '@lockstep/sim'
+import { belongsTo, EventCounts, figuresFrom, samplesOf } from '@lockstep/sim/internal'
+import { faultSpansOf } from './fault-spans.ts'
+import type { LiveWorld } from './world.ts'
+
+const everyMs = 1_000
+/** The maximum fraction of the thread's time that the figures take, however many pages ask. */
+const share = 0.03
+const endings: ReadonlySet<string> = new Set(['ok', 'fail', 'info'])
+
+/** The figures of a live run, from its first request to its latest response. All pages share one computation. */
+export class LiveFigures {
+  readonly #world: LiveWorld
+  readonly #counts: EventCounts
+  /** Microseconds. `from` is `undefined` before the first request. */
+  #from: number | undefined
+  #to = 0
+  /** The counts at `#to`. */
+  #counted: ReturnType<EventCounts['snapshot']>
+  #figures: Figures | undefined
+  #dueMs = 0
+
+  constructor(world: LiveWorld) {
+    const leaderMark = world.lab.form?.leaderMark
+    this.#world = world
+    // The first election may be over before the cluster serves.
+    this.#counts = new EventCounts(leaderMark, world.feed.marks.get(leaderMark ?? ''))
+    this.#counted = this.#counts.snapshot()
+    world.feed.observers.push((event) => this.#observe(event))
+  }
+
+  current(): Figures {
+    const began = performance.now()
+    if (this.#figures !== undefined && began < this.#dueMs) return this.#figures
+    const figures = this.#compute()
+    this.#figures = figures
+    this.#dueMs = began + Math.max(everyMs, (performance.now() - began) / share)
+    return figures
+  }
+
+  #observe(event: TraceEvent): void {
+    const { kind, at, node = '' } = event
+    const isMeasured = !belongsTo(node, finalReaderId)
+    if (kind === 'invoke' && isMeasured) this.#from ??= at
+    this.#counts.add(event, this.#from !== undefined)
+    if (!endings.has(kind) || !isMeasured) return
+    this.#to = at
+    this.#counted = this.#counts.snapshot()
+  }
+
+  /** An operation in flight has no outcome yet, so it is left out. */
+  #compute(): Figures {
+    const { lab, clients, faults } = this.#world
+    const to = this.#to
+    const { events } = clients.history
+    const ended = new Set<number>()
+    for (const { type, at, id } of events) if (type !== 'invoke' && at <= to) ended.add(id)
+    const history = events.filter(({ id }) => ended.has(id))
+    const samples = samplesOf(lab, { history, end: to })
+    return figuresFrom({
+      samples,
+      from: samples[0]?.start ?? to,
+      to,
+      counts: this.#counted,
+      faults: faultSpansOf(faults.applied),
+    })
+  }
+}

@@ -1,0 +1,37 @@
+import type { History, Verdict } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
+import { finalReaderId, type Judge } from '@lockstep/sim'
+import { belongsTo } from '@lockstep/sim/internal'
+import { undecided } from './undecided.ts'
+
+/** One run of the checkers on a growing history. */
+export interface Check {
+  /** It covers this many events. */
+  readonly events: number
+  /** For a final verdict: the index of the event from which the final reads count. */
+  readonly finalFrom?: number
+}
+
+/**
+ * The history that the checkers get. Final reads are final only if nothing came after them, so those of an earlier
+ * conclusion become plain reads, each by a client of its own.
+ */
+export function historyAt(all: History, { events, finalFrom = events }: Check): History {
+  const earlier = new Set<number>()
+  return all.slice(0, events).map((event, index) => {
+    if (index < finalFrom && belongsTo(event.client, finalReaderId)) earlier.add(event.id)
+    return earlier.has(event.id) ? { ...event, client: `earlier-${event.id}` } : event
+  })
+}
+
+/** A checker that throws has decided nothing. */
+export function runChecker(
+  checker: Judge<unknown, unknown>,
+  history: History,
+): Verdict | undefined {
+  try {
+    return checker.judge(history)
+  } catch (error) {
+    return undecided.failed(checker.name, messageOf(error))
+  }
+}

@@ -1,0 +1,43 @@
+/** What the pages are told about the checks of a live run. */
+import type { History } from '@lockstep/process'
+import type { Lab, ResolvedScenario } from '@lockstep/sim'
+import { noInvariants } from '@lockstep/sim/internal'
+import { historyCards } from '../../session/history-cards.ts'
+import type { LiveStanding } from '../../session/live-verdict-protocol.ts'
+import type { RuleVerdict } from '../../session/system.ts'
+
+/** Every page gets the evidence with every check. A contradiction is complete at its last operations. */
+const evidenceMax = 12
+
+/** A violation with the cards of its operations, which may be older than those that a page holds. */
+export function withEvidence(verdict: RuleVerdict, lab: Lab, history: History): RuleVerdict {
+  if (verdict.is !== 'violated' || verdict.operations === undefined) return verdict
+  const operations = verdict.operations.slice(-evidenceMax)
+  const events = history.filter(({ id }) => operations.includes(id))
+  return { ...verdict, operations, evidence: historyCards(events, lab.views) }
+}
+
+/** The checkers that have no verdict. */
+export function silentCheckers(
+  { judges }: Lab,
+  verdicts: readonly RuleVerdict[],
+  isFinal: boolean,
+): Pick<LiveStanding, 'waiting' | 'idle'> {
+  const silent = judges.filter(({ name }) => !verdicts.some(({ rule }) => rule === name))
+  const waiting = silent.filter(({ needsFinalReads }) => needsFinalReads === true && !isFinal)
+  return {
+    waiting: waiting.map(({ name }) => name),
+    idle: silent.flatMap((one) => (waiting.includes(one) ? [] : [one.name])),
+  }
+}
+
+/** The lab's checks that need the memory of its processes, or a planned scenario. */
+export function checksOff(lab: Lab, scenario: ResolvedScenario): LiveStanding['off'] {
+  const invariants = lab.invariants(scenario)
+  const comparesReplicas = invariants.lagging !== undefined || invariants.ended !== undefined
+  return [
+    ...(invariants === noInvariants ? [] : ['invariants' as const]),
+    ...(comparesReplicas ? ['replicas' as const] : []),
+    ...((lab.demands ?? []).length > 0 ? ['demands' as const] : []),
+  ]
+}
