@@ -81,7 +81,7 @@ export interface Invariants {
 /** A checker of client histories. */
 export interface Judge<Op, Value> {
   readonly name: string
-  /** Whether it decides nothing without the final reads. A run that leaves them out is then undecided. */
+  /** Whether it needs the final reads to decide a whole run. A run that leaves them out is then undecided. */
   readonly needsFinalReads?: boolean
   /** `undefined` if the history has nothing to check. A violation names the operations that contradict each other. */
   judge(history: History<Op, Value>): Verdict | undefined

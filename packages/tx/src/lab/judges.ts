@@ -1,5 +1,12 @@
+/**
+ * The lab's checkers. Every audit is a snapshot of one moment, and names the transactions that were in doubt then.
+ * While the run goes on, those may be anywhere between their phases, so only the others are judged. The final audit
+ * has waited for every decision, and excuses nothing.
+ */
 import type { Fact, History, Verdict } from '@lockstep/process'
-import { finalReaderId, type Judge } from '@lockstep/sim'
+import type { Judge } from '@lockstep/sim'
+import { operationsIn } from '@lockstep/sim/internal'
+import { transactionOf } from '../core/transaction-id.ts'
 import { anomaliesIn } from './anomalies.ts'
 import { accounts, openingBalance } from './bank.ts'
 import { verdicts } from './english.ts'
@@ -8,12 +15,15 @@ import { banks, type TxOp, type TxValue } from './work.ts'
 
 type TxHistory = History<TxOp, TxValue>
 
-/** The final audit and its operation. */
-interface LastAudit {
+/** An audit and its operation. */
+interface Audited {
   readonly operation: number
   /** When the audit began. */
   readonly from: number
   readonly audit: Audit
+  readonly isFinal: boolean
+  /** The transactions that the audit cannot judge. */
+  readonly inFlight: ReadonlySet<string>
 }
 
 /** A transfer's outcome as reported to its client. */
@@ -22,11 +32,29 @@ interface ReportedOutcome extends Pick<Transferred, 'transaction' | 'isCommitted
   readonly at: number
 }
 
-function lastAuditOf(history: TxHistory): LastAudit | undefined {
-  const event = history.findLast(({ type, client }) => type === 'ok' && client === finalReaderId)
-  if (event?.type !== 'ok' || event.value.type !== 'audited') return undefined
-  const from = history.find(({ id }) => id === event.id)?.at ?? 0
-  return { operation: event.id, from, audit: event.value }
+/** Judges one audit; `undefined` if it says nothing on the matter. */
+type AuditRule = (audited: Audited, reported: readonly ReportedOutcome[]) => Verdict | undefined
+
+/** The final audit first, and then the others from the latest to the earliest. */
+function auditsIn(history: TxHistory): readonly Audited[] {
+  const audits = operationsIn(history).completed.flatMap(({ id, value, isFinal, invokeIndex }) => {
+    if (value.type !== 'audited') return []
+    // Banks name branches, and orchestrators name whole sagas.
+    const inDoubt = isFinal ? [] : value.prepared.flatMap((name) => [name, transactionOf(name)])
+    const from = history[invokeIndex]?.at ?? 0
+    return [{ operation: id, from, audit: value, isFinal, inFlight: new Set(inDoubt) }]
+  })
+  return audits.toReversed().sort((a, b) => Number(b.isFinal) - Number(a.isFinal))
+}
+
+/** A checker that applies a rule to every audit. No later audit makes up for one that breaks it. */
+function judgeOf(name: string, rule: AuditRule): Judge<TxOp, TxValue> {
+  const judge = (history: TxHistory): Verdict | undefined => {
+    const reported = reportedIn(history)
+    const found = auditsIn(history).flatMap((audited) => rule(audited, reported) ?? [])
+    return found.find(({ is }) => is === 'violated') ?? found[0]
+  }
+  return { name, judge, needsFinalReads: true }
 }
 
 function reportedIn(history: TxHistory): readonly ReportedOutcome[] {
@@ -46,69 +74,69 @@ function sumsOf(bookings: readonly Booking[]): ReadonlyMap<string, number> {
 }
 
 /** A transfer takes as much from one bank as it gives to the other, or it does nothing. */
-function checkAtomicity(history: TxHistory): Verdict | undefined {
-  const last = lastAuditOf(history)
-  if (last === undefined) return undefined
-  const sums = sumsOf(last.audit.bookings)
-  const half = [...sums].find(([, sum]) => sum !== 0)
-  if (half === undefined) return verdicts.holds(atomicFact(history, sums.size))
+const checkAtomicity: AuditRule = ({ audit, operation, inFlight }, reported) => {
+  const sums = [...sumsOf(audit.bookings)].filter(([transaction]) => !inFlight.has(transaction))
+  const half = sums.find(([, sum]) => sum !== 0)
+  if (half === undefined) return verdicts.holds(atomicFact(reported, sums.length))
   const [transaction, sum] = half
-  const reported = reportedIn(history).find((one) => one.transaction === transaction)
+  const told = reported.find((one) => one.transaction === transaction)
   const fact = { say: sum < 0 ? 'only-debited' : 'only-credited', amount: Math.abs(sum) }
-  const operations = [...(reported === undefined ? [] : [reported.operation]), last.operation]
+  const operations = [...(told === undefined ? [] : [told.operation]), operation]
   return verdicts.violated('atomicity', fact, operations)
 }
 
 /** A rollback is atomic too, so a run without a commit names its rollbacks. */
-function atomicFact(history: TxHistory, committed: number): Fact {
+function atomicFact(reported: readonly ReportedOutcome[], committed: number): Fact {
   if (committed > 0) return { say: 'atomic', count: committed }
-  const count = reportedIn(history).filter(({ isCommitted }) => !isCommitted).length
+  const count = reported.filter(({ isCommitted }) => !isCommitted).length
   return count > 0 ? { say: 'atomic-rollback', count } : { say: 'atomic-unchanged' }
 }
 
 /** A transfer reported as committed is in the banks, and one reported as rolled back is in none. */
-function checkReportedOutcomes(history: TxHistory): Verdict | undefined {
-  const last = lastAuditOf(history)
-  if (last === undefined) return undefined
-  const booked = sumsOf(last.audit.bookings)
-  const reported = reportedIn(history)
+const checkReportedOutcomes: AuditRule = ({ audit, operation, from, isFinal, inFlight }, all) => {
+  const booked = sumsOf(audit.bookings)
+  const reported = all.filter(({ transaction, at }) =>
+    isFinal ? true : !inFlight.has(transaction) && (at < from || booked.has(transaction)),
+  )
   if (reported.length === 0) return undefined
   const wrong = reported.find(({ transaction, isCommitted, at }) =>
-    isCommitted ? at < last.from && !booked.has(transaction) : booked.has(transaction),
+    isCommitted ? at < from && !booked.has(transaction) : booked.has(transaction),
   )
   if (wrong === undefined) return verdicts.holds({ say: 'truthful', count: reported.length })
   const say = wrong.isCommitted ? 'false-commit' : 'false-rollback'
-  return verdicts.violated('truth', { say }, [wrong.operation, last.operation])
+  return verdicts.violated('truth', { say }, [wrong.operation, operation])
 }
 
-/** No money appears or disappears. */
-function checkTotalMoney(history: TxHistory): Verdict | undefined {
-  const last = lastAuditOf(history)
-  if (last === undefined) return undefined
-  const { money, deposited } = last.audit
-  const expectedMoney = banks.length * accounts * openingBalance + deposited
-  if (money === expectedMoney) return verdicts.holds({ say: 'money-kept', money })
-  const fact = { say: 'money-changed', expected: expectedMoney, money }
-  return verdicts.violated('money', fact, [last.operation])
+/** No money appears or disappears. A transfer in flight may have reached only one of its banks. */
+const checkTotalMoney: AuditRule = ({ audit, operation, inFlight }) => {
+  const { money, deposited, bookings } = audit
+  const halfBooked = bookings.reduce(
+    (sum, { transaction, amount }) => (inFlight.has(transaction) ? sum + amount : sum),
+    0,
+  )
+  const expected = banks.length * accounts * openingBalance + deposited + halfBooked
+  if (money !== expected)
+    return verdicts.violated('money', { say: 'money-changed', expected, money }, [operation])
+  return verdicts.holds(
+    halfBooked === 0
+      ? { say: 'money-kept', money }
+      : { say: 'money-in-flight', money, total: money - halfBooked },
+  )
 }
 
 /** Nothing stays reserved for a transaction that has ended. */
-function checkReservations(history: TxHistory): Verdict | undefined {
-  const last = lastAuditOf(history)
-  const reserved = last?.audit.reserved
-  if (last === undefined || reserved === undefined) return undefined
+const checkReservations: AuditRule = ({ audit: { reserved }, operation, inFlight }) => {
+  if (reserved === undefined) return undefined
   if (reserved === 0) return verdicts.holds({ say: 'nothing-reserved' })
-  return verdicts.violated('reservations', { say: 'left-reserved', reserved }, [last.operation])
+  if (inFlight.size > 0) return undefined
+  return verdicts.violated('reservations', { say: 'left-reserved', reserved }, [operation])
 }
 
 /** No transaction changes what another one may still undo. */
-function checkDirtyWrites(history: TxHistory): Verdict | undefined {
-  const last = lastAuditOf(history)
-  const overwritten = last?.audit.overwritten
-  if (last === undefined || overwritten === undefined) return undefined
+const checkDirtyWrites: AuditRule = ({ audit: { overwritten }, operation }) => {
+  if (overwritten === undefined) return undefined
   if (overwritten === 0) return verdicts.holds({ say: 'isolated-writes' })
-  const fact = { say: 'overwritten', count: overwritten }
-  return verdicts.violated('isolation', fact, [last.operation])
+  return verdicts.violated('isolation', { say: 'overwritten', count: overwritten }, [operation])
 }
 
 /** Readers see only the anomalies that the mode allows. */
@@ -120,22 +148,21 @@ function checkAnomalies(history: TxHistory): Verdict | undefined {
     : verdicts.violated('anomalies', seen.fact, seen.culprits)
 }
 
-/** After recovery no bank waits for a decision. */
-function checkDecisions(history: TxHistory): Verdict | undefined {
-  const last = lastAuditOf(history)
-  if (last === undefined) return undefined
-  const { length } = last.audit.prepared
+/** After recovery no bank waits for a decision. Before it, that is no fault. */
+const checkDecisions: AuditRule = ({ audit, operation, isFinal }) => {
+  if (!isFinal) return undefined
+  const { length } = audit.prepared
   if (length === 0) return verdicts.holds({ say: 'none-in-doubt' })
-  return verdicts.violated('decisions', { say: 'left-in-doubt', count: length }, [last.operation])
+  return verdicts.violated('decisions', { say: 'left-in-doubt', count: length }, [operation])
 }
 
 /** The lab's checkers, most important first. */
 export const judges: readonly Judge<TxOp, TxValue>[] = [
-  { name: 'atomicity', judge: checkAtomicity, needsFinalReads: true },
-  { name: 'truth', judge: checkReportedOutcomes, needsFinalReads: true },
-  { name: 'money', judge: checkTotalMoney, needsFinalReads: true },
-  { name: 'reservations', judge: checkReservations, needsFinalReads: true },
-  { name: 'isolation', judge: checkDirtyWrites, needsFinalReads: true },
-  { name: 'decisions', judge: checkDecisions, needsFinalReads: true },
+  judgeOf('atomicity', checkAtomicity),
+  judgeOf('truth', checkReportedOutcomes),
+  judgeOf('money', checkTotalMoney),
+  judgeOf('reservations', checkReservations),
+  judgeOf('isolation', checkDirtyWrites),
+  judgeOf('decisions', checkDecisions),
   { name: 'anomalies', judge: checkAnomalies },
 ]

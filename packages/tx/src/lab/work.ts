@@ -185,6 +185,13 @@ export const client: ReturnType<typeof paced<TxLabConfig, TxOp, TxValue>> = pace
  *
  * Slow disks can leave the other clients with a backlog, and no two counts are equal while they work
  * it off. So the final reader's timeout starts again whenever the banks have more bookings than ever.
+ *
+ * Among running sagas, two equal counts are too few, because only the orchestrator knows that one is half done:
+ *
+ * 1. The orchestrator answers the first count. A saga begins, and east answers with its debit.
+ * 2. Both banks answer the second count. The saga credits west and ends, and the orchestrator answers.
+ *
+ * A third count begins after that end, and so it differs.
  */
 async function audit(
   port: Port,
@@ -195,6 +202,8 @@ async function audit(
   let deadline = port.elapsed() + timeoutMs
   let before: Audit | undefined
   let bookingsMax: number | undefined
+  let repeats = 0
+  const repeatsMin = isFinal || orchestrators.length === 0 ? 1 : 2
   for (;;) {
     const now = await count(port, orchestrators)
     if (isFinal && now !== undefined && now.bookings.length > (bookingsMax ?? -1)) {
@@ -202,9 +211,10 @@ async function audit(
       bookingsMax = now.bookings.length
     }
     const isSame = now !== undefined && JSON.stringify(now) === JSON.stringify(before)
+    repeats = isSame ? repeats + 1 : 0
     const isOver = port.elapsed() >= deadline
     const isDecided = now?.prepared.length === 0
-    if (isSame && (isDecided || isOver || !isFinal)) return now
+    if (repeats >= repeatsMin && (isDecided || isOver || !isFinal)) return now
     if (isOver) return undefined
     before = now
     await port.sleep(attemptMs / 10)

@@ -130,6 +130,7 @@ export const sentences: Sentences = {
   'false-rollback':
     'Not truthful: a client was told that its transfer rolled back, but a bank has it',
   'money-kept': 'Balanced: the banks still hold {money}',
+  'money-in-flight': 'Balanced: the banks hold {money}, and {total} with the transfers in flight',
   'money-changed': 'Not balanced: the banks should hold {expected}, but they hold {money}',
   'nothing-reserved': 'Released: no money is still reserved',
   'left-reserved': 'Not released: {reserved} stay reserved, and no Confirm or Cancel will come',

@@ -126,6 +126,7 @@ export const sentences: Sentences = {
   'false-commit': '结果不实：客户端得知转账已提交，但没有银行记下这笔转账',
   'false-rollback': '结果不实：客户端得知转账已回滚，但有银行记下了这笔转账',
   'money-kept': '资金守恒：各银行合计仍为 {money}',
+  'money-in-flight': '资金守恒：各银行合计 {money}，计入在途转账后为 {total}',
   'money-changed': '资金不守恒：各银行合计应为 {expected}，实际为 {money}',
   'nothing-reserved': '已释放：没有金额仍被冻结',
   'left-reserved': '未释放：{reserved} 一直被冻结，不会再有 Confirm 或 Cancel',
