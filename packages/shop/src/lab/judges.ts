@@ -154,16 +154,46 @@ function nothingLeft(sale: Sale): Breach | Fact | undefined {
   }
 }
 
+/**
+ * The audits before the last one that can show something of their own. One that equals the next shows no more than
+ * that. One with something unfinished is a final read that a later fault has overtaken.
+ */
+function earlierAudits(history: History<ShopOp, ShopValue>): readonly number[] {
+  const audits = history.flatMap((event) =>
+    event.type === 'ok' && event.value.type === 'audited'
+      ? [
+          {
+            id: event.id,
+            isSettled: event.value.stuck.length === 0,
+            text: JSON.stringify(event.value),
+          },
+        ]
+      : [],
+  )
+  return audits
+    .filter(({ isSettled, text }, index) => isSettled && text !== (audits[index + 1]?.text ?? text))
+    .map(({ id }) => id)
+}
+
+/** A checker that applies a rule to every audit. No later audit makes up for one that breaks it. */
 function judgeOf(name: string, rule: Rule): Judge<ShopOp, ShopValue> {
+  const verdictOn = (sale: Sale): Verdict | undefined => {
+    const found = rule(sale)
+    if (found === undefined || 'say' in found) return found && verdicts.holds(found)
+    const shown = [...new Set(found.attempts.map(({ id }) => id))]
+    return verdicts.violated(name, found.fact, [...shown, ...sale.auditIds])
+  }
   return {
     name,
     needsFinalReads: true,
     judge(history: History<ShopOp, ShopValue>): Verdict | undefined {
-      const sale = new Sale(history)
-      const found = rule(sale)
-      if (found === undefined || 'say' in found) return found && verdicts.holds(found)
-      const shown = [...new Set(found.attempts.map(({ id }) => id))]
-      return verdicts.violated(name, found.fact, [...shown, ...sale.auditIds])
+      const last = verdictOn(new Sale(history))
+      if (last?.is === 'violated') return last
+      for (const id of earlierAudits(history)) {
+        const earlier = verdictOn(new Sale(history, id))
+        if (earlier?.is === 'violated') return earlier
+      }
+      return last
     },
   }
 }

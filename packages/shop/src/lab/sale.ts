@@ -33,7 +33,7 @@ export class Sale {
   readonly attempts: readonly Attempt[]
   readonly answered: readonly AnsweredAttempt[]
   readonly placed: readonly AnsweredAttempt[]
-  /** The audit that ended last, the index of its request, and its id if there is one. */
+  /** The audit, the index of its request, and its id if there is one. */
   readonly audit: Audit | undefined
   readonly auditIndex: number = 0
   readonly auditIds: readonly number[] = []
@@ -42,7 +42,8 @@ export class Sale {
   readonly #attemptsOf = new Map<number, Attempt[]>()
   readonly #ordersOf = new Map<number, string[]>()
 
-  constructor(history: History<ShopOp, ShopValue>) {
+  /** `auditId` names the audit. By default it is the one that ended last. */
+  constructor(history: History<ShopOp, ShopValue>, auditId?: number) {
     const attempts = new Map<number, Attempt>()
     const invoked = new Map<number, number>()
     for (const [index, event] of history.entries()) {
@@ -53,6 +54,7 @@ export class Sale {
         const waiting = { id, invokeIndex: index, endIndex: history.length, end: 'info' } as const
         if (event.op.type === 'buy') attempts.set(id, { ...waiting, buyer: event.op.buyer })
       } else if (event.type === 'ok' && event.value.type === 'audited') {
+        if (auditId !== undefined && id !== auditId) continue
         this.audit = event.value
         this.auditIndex = invoked.get(id) ?? 0
         this.auditIds = [id]

@@ -277,3 +277,15 @@ describe("the shop's rules", () => {
     expect(verdicts).toEqual(['unknown', 'holds'])
   })
 })
+
+test('an audit that breaks a rule counts although a later one does not', () => {
+  const { events, audit } = saleOf({ items: 3, requests: [] })
+  const base = { id: 50, at: 50, client: 'you' }
+  const unpaid: Event[] = [
+    { ...base, type: 'invoke', op: { type: 'audit' } },
+    { ...base, type: 'ok', value: { ...audit, spent: [] } },
+  ]
+  const history = withAudit([...events, ...unpaid], audit)
+  const violations = judges.map((one) => one.judge(history)).filter((one) => one?.is !== 'holds')
+  expect(violations).toMatchObject([{ is: 'violated', by: 'money conserved', operations: [0, 50] }])
+})
