@@ -163,13 +163,13 @@ export class LiveChecker {
 
   #checkProvisionally(): Promise<void> {
     return this.#checks.run(async () => {
-      const began = performance.now()
+      const before = this.#thread.busyMs
       if (this.#stage !== 'final') {
         await this.#check(undefined)
         this.#publish()
       }
-      const now = performance.now()
-      this.#checkDueMs = now + Math.max(everyMs, (now - began) / share)
+      const pauseMs = (this.#thread.busyMs - before) / share
+      this.#checkDueMs = performance.now() + Math.max(everyMs, pauseMs)
     })
   }
 

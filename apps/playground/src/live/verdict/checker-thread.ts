@@ -5,15 +5,13 @@ import { messageOf } from '@lockstep/process/async'
 import type { Lab } from '@lockstep/sim'
 import { startWorker } from '../../server/start-worker.ts'
 import type { Check } from './check.ts'
-import type { CheckerJob } from './checker-worker.ts'
+import type { CheckerJob, CheckerResult } from './checker-worker.ts'
 import { undecided } from './undecided.ts'
 
 export interface CheckerThreadOptions {
   readonly lab: Lab
   /** The file of a lab that is not an area. */
   readonly labFile?: string | undefined
-  /** How long one checker may take. */
-  readonly timeoutMs?: Milliseconds
 }
 
 /**
@@ -26,14 +24,26 @@ export class CheckerThread {
   #worker: Worker | undefined
   /** How many events the worker has. */
   #sent = 0
+  #busyMs = 0
 
   constructor(options: CheckerThreadOptions) {
     this.#options = options
+    this.#worker = this.#start()
+  }
+
+  /** The time spent in checkers so far. Loading the lab is no part of it. */
+  get busyMs(): Milliseconds {
+    return this.#busyMs
   }
 
   /** Runs one checker at a time. `history` may only grow from call to call. Never rejects. */
-  async run(history: History, index: number, check: Check): Promise<Verdict | undefined> {
-    const { lab, timeoutMs = 30_000 } = this.#options
+  async run(
+    history: History,
+    index: number,
+    check: Check,
+    timeoutMs: Milliseconds = 30_000,
+  ): Promise<Verdict | undefined> {
+    const { lab } = this.#options
     const name = lab.judges[index]?.name ?? ''
     const timeout = AbortSignal.timeout(timeoutMs)
     try {
@@ -43,9 +53,11 @@ export class CheckerThread {
       this.#sent = history.length
       worker.postMessage(job)
       const signal = AbortSignal.any([timeout, this.#ended.signal])
-      const [verdict] = (await once(worker, 'message', { signal })) as [Verdict | undefined]
+      const [{ verdict, tookMs }] = (await once(worker, 'message', { signal })) as [CheckerResult]
+      this.#busyMs += tookMs
       return verdict
     } catch (error) {
+      if (timeout.aborted) this.#busyMs += timeoutMs
       await this.#discard()
       return timeout.aborted
         ? undecided.gaveUp(name, timeoutMs)

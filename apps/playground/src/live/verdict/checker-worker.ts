@@ -1,6 +1,6 @@
 /** The worker thread in which a live run's checkers run. It keeps its own copy of the history. */
 import { parentPort, workerData } from 'node:worker_threads'
-import type { History, HistoryEvent } from '@lockstep/process'
+import type { History, HistoryEvent, Milliseconds, Verdict } from '@lockstep/process'
 import { reloadLab } from '../../node/load-lab.ts'
 import { type Check, historyAt, runChecker } from './check.ts'
 
@@ -11,11 +11,18 @@ export interface CheckerJob {
   readonly check: Check
 }
 
+export interface CheckerResult {
+  readonly verdict: Verdict | undefined
+  readonly tookMs: Milliseconds
+}
+
 const { judges } = await reloadLab((workerData as { readonly lab: string }).lab)
 const events: HistoryEvent[] = []
 
 parentPort?.on('message', ({ added, index, check }: CheckerJob) => {
   for (const event of added) events.push(event)
   const checker = judges[index]
-  parentPort?.postMessage(checker && runChecker(checker, historyAt(events, check)))
+  const began = performance.now()
+  const verdict = checker && runChecker(checker, historyAt(events, check))
+  parentPort?.postMessage({ verdict, tookMs: performance.now() - began } satisfies CheckerResult)
 })
