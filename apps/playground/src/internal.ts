@@ -1,2 +1,3 @@
-/** Exports for Lockstep's own benchmarks. They may change in any release. */
+/** Exports for Lockstep's own benchmarks and command line. They may change in any release. */
+export { judgeSaved } from './live/verdict/judge-saved.ts'
 export { Simulation } from './session/simulation.ts'

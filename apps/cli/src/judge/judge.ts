@@ -14,10 +14,12 @@ import { type Command, InvalidArgumentError, Option } from 'commander'
 import { integerBetween } from '../terminal/arguments.ts'
 import { printLine } from '../terminal/output.ts'
 import { exitByVerdict, UsageError } from '../terminal/usage.ts'
+import { checkerName } from './report.ts'
 import type { Job, Outcome } from './judge-worker.ts'
 
 interface JudgeOptions extends Omit<ModelOptions, 'initial'> {
-  readonly model: string
+  readonly model?: string
+  readonly lab?: string
   /** Wrapped, because commander treats `null` as no value. */
   readonly initial?: { readonly value: Value }
   readonly html?: string
@@ -28,6 +30,7 @@ const { depthMax, eventLengthMax, fileLengthMax, eventsMax } = fileLimits
 const help = `
 The file is Jepsen's EDN or history.txt, elle-cli's JSON, or JSON Lines with Lockstep's events. It may have
 ${eventsMax.toLocaleString('en')} events and ${fileLengthMax >> 20} MiB; an event may have ${eventLengthMax >> 20} MiB and nest ${depthMax} deep.
+A history that the playground saved from a live run needs no --model: its lab's checkers judge it.
 The exit code is 0 for holds, 1 for violated, 4 for unknown, and 2 for a file that cannot be judged.
 
 Example:
@@ -40,7 +43,12 @@ export function addJudge(program: Command): void {
       'Checks a recorded history for linearizability, isolation or the rules of its model.',
     )
     .argument('<file>', 'the history, or - for the input')
-    .requiredOption('--model <name>', `${modelNames.join(', ')}, or the file of your own model`)
+    .option('--model <name>', `${modelNames.join(', ')}, or the file of your own model`)
+    .addOption(
+      new Option('--lab <file>', "for a live run of your own lab: that lab's file").conflicts(
+        'model',
+      ),
+    )
     .addOption(
       new Option(
         '--level <level>',
@@ -77,7 +85,7 @@ export function addJudge(program: Command): void {
 }
 
 async function judge(path: string, given: JudgeOptions): Promise<void> {
-  const { model: name, html, json = false, initial: boxed, ...options } = given
+  const { model: name, lab, html, json = false, initial: boxed, ...options } = given
   if (html !== undefined && resolve(html) === resolve(path)) {
     throw new UsageError('--html would overwrite the history. Name another file.')
   }
@@ -96,6 +104,7 @@ async function judge(path: string, given: JudgeOptions): Promise<void> {
     path,
     title,
     model: name,
+    lab,
     options: { ...options, ...(boxed && { initial: boxed.value }) },
     json,
     wantsPage: html !== undefined,
@@ -120,12 +129,12 @@ async function inWorker(job: Job): Promise<Outcome> {
     return await new Promise((settle, reject) => {
       const refuse = (text: string): void => reject(new UsageError(text))
       worker.once('message', settle)
-      worker.once('exit', () => refuse(`The model ${job.model} ended without a verdict.`))
+      worker.once('exit', () => refuse(`${checkerName(job)} ended without a verdict.`))
       worker.once('error', (error: NodeJS.ErrnoException) =>
         refuse(
           error.code === 'ERR_WORKER_OUT_OF_MEMORY'
             ? `${job.title} needs a larger heap than Node has here. Raise it with NODE_OPTIONS=--max-old-space-size=MEGABYTES.`
-            : `The model ${job.model} failed: ${messageOf(error)}`,
+            : `${checkerName(job)} failed: ${messageOf(error)}`,
         ),
       )
       if (worker.stdin === null) return

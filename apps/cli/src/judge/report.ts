@@ -11,6 +11,11 @@ interface Heading {
 /** The most operations or edges that are printed for one finding. `--json` has all. */
 const shownMax = 20
 
+/** What judges a history, as the subject of a sentence. */
+export function checkerName({ model }: { readonly model: string | undefined }): string {
+  return model === undefined ? "The lab's checker" : `The model ${model}`
+}
+
 /** A verdict with its evidence, as it is printed. */
 export function reportOf(file: HistoryFile, judgement: Judgement, heading: Heading): string {
   const { verdict, notes = [], strongest, anomalies } = judgement

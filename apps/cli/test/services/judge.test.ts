@@ -69,3 +69,25 @@ test('a file past the limit is refused unread, and a full heap is no crash', asy
     })
   })
 })
+
+test("a live run's history needs no model, and every other one does", async () => {
+  await inDirectory(async (cwd) => {
+    const lines = [
+      { lockstep: 'history', v: 1, lab: 'raft', checks: [{ events: 4, finalFrom: 2 }] },
+      { type: 'invoke', at: 1, client: 'you', id: 1, op: { type: 'put', key: '票', value: '一' } },
+      { type: 'ok', at: 2, client: 'you', id: 1, value: { type: 'done' } },
+      { type: 'invoke', at: 3, client: 'final', id: 2, op: { type: 'get', key: '票' } },
+      { type: 'ok', at: 4.5, client: 'final', id: 2, value: { type: 'value', value: null } },
+    ]
+    await writeFile(join(cwd, 'live.jsonl'), lines.map((line) => JSON.stringify(line)).join('\n'))
+    expect(await lockstep(['judge', 'live.jsonl', '--html', 'page.html'], { cwd })).toMatchObject({
+      code: 1,
+      stdout: expect.stringMatching(/^violated {2}Not linearizable: key 票.*line 4 +final/s),
+    })
+    expect(await readFile(join(cwd, 'page.html'), 'utf8')).toContain('票')
+    expect(await lockstep(['judge', '-'], { input: history })).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('needs --model'),
+    })
+  })
+})
