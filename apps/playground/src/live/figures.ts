@@ -7,6 +7,8 @@ import type { LiveWorld } from './world.ts'
 const everyMs = 1_000
 /** The maximum fraction of the thread's time that the figures take, however many pages ask. */
 const share = 0.03
+/** A load that people can follow has a few operations a second, so shorter intervals would mostly be empty. */
+const intervalMsMin = 1_000
 const endings: ReadonlySet<string> = new Set(['ok', 'fail', 'info'])
 
 /** The figures of a live run, from its first request to its latest response. All pages share one computation. */
@@ -62,6 +64,7 @@ export class LiveFigures {
       samples,
       from: samples[0]?.start ?? to,
       to,
+      intervalMsMin,
       counts: this.#counted,
       faults: faultSpansOf(faults.applied),
     })

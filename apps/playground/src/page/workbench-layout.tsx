@@ -10,12 +10,19 @@ import { Sidebar } from './panels/sidebar.tsx'
 import { Side } from './panels/side.tsx'
 import { Starting } from './panels/starting.tsx'
 import { TopBar } from './panels/top-bar.tsx'
+import { download } from './parts/download.tsx'
 import { Splitter } from './parts/splitter.tsx'
 import { SequenceSide } from './sequence/sequence-side.tsx'
 import { SequenceTimeline } from './sequence/sequence-timeline.tsx'
 import { TracedPictures } from './sequence/traced-pictures.tsx'
 import { Timeline } from './timeline/timeline.tsx'
 import { texts } from './texts.ts'
+
+const liveFigures = download(() => import('./experiment/live-figures.tsx'))
+
+function Figures(): JSX.Element {
+  return <liveFigures.Show>{({ LiveFigures }) => <LiveFigures />}</liveFigures.Show>
+}
 
 /** The workbench layout: resizable side panels, the pictures, and the timeline below. */
 export function Workbench(): JSX.Element {
@@ -89,7 +96,11 @@ function Centre(): JSX.Element {
   return (
     <main class="centre">
       <div class="centre-stage">
-        <Show when={model.run()}>{(run) => <Pictures run={run()} />}</Show>
+        <Show when={model.run()}>
+          {(run) => (
+            <Pictures run={run()} figures={run().header.world === 'live' ? Figures : undefined} />
+          )}
+        </Show>
         <Show when={model.traced()}>{(run) => <TracedPictures run={run()} />}</Show>
         <CentreState />
         <Starting />

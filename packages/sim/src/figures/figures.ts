@@ -79,10 +79,12 @@ interface Measured {
   readonly from: number
   readonly to: number
   readonly counts: CountedEvents
+  readonly intervalMsMin?: Milliseconds
   readonly faults: readonly FaultSpan[]
 }
 
-export function figuresFrom({ samples, from, to, counts, faults }: Measured): Figures {
+export function figuresFrom(measured: Measured): Figures {
+  const { samples, from, to, counts, faults } = measured
   const answered = samples.filter((one) => one.outcome === 'answered' && one.end <= to).length
   const cost = (count: number): Cost => ({
     count,
@@ -109,7 +111,7 @@ export function figuresFrom({ samples, from, to, counts, faults }: Measured): Fi
       ),
     },
     syncs: cost(syncs),
-    ...intervalsOf(samples, from, to),
+    ...intervalsOf(measured),
     faults,
   }
 }
@@ -130,12 +132,13 @@ function periodOf(
   return [Math.min(from, runEnd), Math.min(to, runEnd)]
 }
 
-function intervalsOf(
-  samples: readonly Sample[],
-  from: number,
-  to: number,
-): Pick<Figures, 'intervalMs' | 'intervals'> {
-  const intervalMs = roundStep((to - from) / 1000 / intervalsMax)
+function intervalsOf({
+  samples,
+  from,
+  to,
+  intervalMsMin = 1,
+}: Measured): Pick<Figures, 'intervalMs' | 'intervals'> {
+  const intervalMs = roundStep(Math.max(intervalMsMin, (to - from) / 1000 / intervalsMax))
   const width = intervalMs * 1000
   const groups = Array.from(
     { length: Math.max(1, Math.ceil((to - from) / width)) },

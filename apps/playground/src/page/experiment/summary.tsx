@@ -21,6 +21,19 @@ export interface Column {
 
 /** The main figures of one or two runs, and the verdict. */
 export function Summary(props: { editor: Editor; columns: readonly Column[] }): JSX.Element {
+  return (
+    <section class="summary" aria-busy={!props.editor.isCurrent()} data-testid="figures">
+      <FigureTable columns={props.columns} head={<Head columns={props.columns} />} />
+      <Reasons editor={props.editor} />
+    </section>
+  )
+}
+
+/** The main figures of one or two runs. */
+export function FigureTable(props: {
+  columns: readonly Column[]
+  head?: JSX.Element
+}): JSX.Element {
   const names = (): string[] => [
     ...new Set(props.columns.flatMap(({ figures }) => Object.keys(figures.operations))),
   ]
@@ -36,57 +49,54 @@ export function Summary(props: { editor: Editor; columns: readonly Column[] }): 
   )
   const labels = () => words.figures
   return (
-    <section class="summary" aria-busy={!props.editor.isCurrent()} data-testid="figures">
-      <table>
-        <Head columns={props.columns} />
-        <tbody>
+    <table>
+      {props.head}
+      <tbody>
+        <Row
+          id="answered"
+          label={labels().answered}
+          cell={({ total }) => labels().outOf(total.answered, total.count)}
+        />
+        <Show when={props.columns.some(({ figures: { total } }) => total.answered < total.count)}>
           <Row
-            id="answered"
-            label={labels().answered}
-            cell={({ total }) => labels().outOf(total.answered, total.count)}
+            id="failed"
+            label={`${labels().failed} · ${labels().unanswered}`}
+            cell={({ total }) => `${amount(total.failed)} · ${amount(total.unanswered)}`}
           />
-          <Show when={props.columns.some(({ figures: { total } }) => total.answered < total.count)}>
+        </Show>
+        <Show when={props.columns.some(({ figures }) => hasLateAnswers(figures))}>
+          <Row id="late" label={labels().late} cell={(one) => amount(one.lateAnswers)} />
+        </Show>
+        <For each={names()}>
+          {(name) => (
             <Row
-              id="failed"
-              label={`${labels().failed} · ${labels().unanswered}`}
-              cell={({ total }) => `${amount(total.failed)} · ${amount(total.unanswered)}`}
+              id={name}
+              label={labels().latency(name)}
+              cell={({ operations }) => <Latency of={operations[name]} />}
             />
-          </Show>
-          <Show when={props.columns.some(({ figures }) => hasLateAnswers(figures))}>
-            <Row id="late" label={labels().late} cell={(one) => amount(one.lateAnswers)} />
-          </Show>
-          <For each={names()}>
-            {(name) => (
-              <Row
-                id={name}
-                label={labels().latency(name)}
-                cell={({ operations }) => <Latency of={operations[name]} />}
-              />
-            )}
-          </For>
+          )}
+        </For>
+        <Row
+          id="throughput"
+          label={labels().answersPerSecond}
+          cell={(one) => amount(one.answersPerSecond)}
+        />
+        <Row id="outage" label={labels().longestOutage} cell={outageText} />
+        <Show when={props.columns.some(({ figures }) => figures.leaderChanges !== null)}>
           <Row
-            id="throughput"
-            label={labels().answersPerSecond}
-            cell={(one) => amount(one.answersPerSecond)}
+            id="leaders"
+            label={labels().leaderChanges}
+            cell={(one) => amount(one.leaderChanges)}
           />
-          <Row id="outage" label={labels().longestOutage} cell={outageText} />
-          <Show when={props.columns.some(({ figures }) => figures.leaderChanges !== null)}>
-            <Row
-              id="leaders"
-              label={labels().leaderChanges}
-              cell={(one) => amount(one.leaderChanges)}
-            />
-          </Show>
-          <Row
-            id="messages"
-            label={labels().messages}
-            cell={(one) => amount(one.messages.perOperation)}
-          />
-          <Row id="syncs" label={labels().syncs} cell={(one) => amount(one.syncs.perOperation)} />
-        </tbody>
-      </table>
-      <Reasons editor={props.editor} />
-    </section>
+        </Show>
+        <Row
+          id="messages"
+          label={labels().messages}
+          cell={(one) => amount(one.messages.perOperation)}
+        />
+        <Row id="syncs" label={labels().syncs} cell={(one) => amount(one.syncs.perOperation)} />
+      </tbody>
+    </table>
   )
 }
 

@@ -1,5 +1,6 @@
 import { type GroupOutline, type PictureKind, pictureKinds, type Staging } from '@lockstep/sim'
 import {
+  type Component,
   createEffect,
   createMemo,
   createSignal,
@@ -11,6 +12,7 @@ import {
   Show,
   Switch,
 } from 'solid-js'
+import { Dynamic } from 'solid-js/web'
 import { useApp } from '../app/context.ts'
 import { DecidingCode } from '../code/deciding-code.tsx'
 import { download } from '../parts/download.tsx'
@@ -34,8 +36,8 @@ import {
 
 const systemParts = download(() => import('./system/system.tsx'))
 
-/** The pictures of the run or, in a composed lab, of the group that the user has opened. */
-export function Pictures(props: { run: Run }): JSX.Element {
+/** The pictures of the run or, in a composed lab, of the group that the user has opened. `figures` adds a tab. */
+export function Pictures(props: { run: Run; figures?: Component | undefined }): JSX.Element {
   const { model, view, guide } = useApp()
   // `model.run` signals new rows, although the run stays the same object.
   const run = (): Run => model.run() ?? props.run
@@ -71,7 +73,14 @@ export function Pictures(props: { run: Run }): JSX.Element {
     >
       <Show
         when={group()}
-        fallback={<RunPictures setup={setup()} staging={staging()} open={setOpened} />}
+        fallback={
+          <RunPictures
+            setup={setup()}
+            staging={staging()}
+            open={setOpened}
+            figures={props.figures}
+          />
+        }
       >
         {(shown) => <GroupPictures setup={setup()} group={shown()} close={close} />}
       </Show>
@@ -87,6 +96,7 @@ function RunPictures(props: {
   setup: PictureSetup
   staging: Staging
   open: (group: string) => void
+  figures: Component | undefined
 }): JSX.Element {
   const { model, view } = useApp()
   const kinds = createMemo(() => kindsOf(props.setup.run))
@@ -106,6 +116,12 @@ function RunPictures(props: {
     chosen() === main()[0] ? main() : [chosen() ?? 'ring']
   const code = (): string | undefined =>
     view.picture() === 'code' ? props.staging.code : undefined
+  const [wantsFigures, setWantsFigures] = createSignal(false)
+  const showsFigures = (): boolean => wantsFigures() && props.figures !== undefined
+  const choose = (picture: PictureKind | 'code' | undefined): void => {
+    setWantsFigures(false)
+    view.setPicture(picture)
+  }
   return (
     <>
       <div class="tabs" role="group" aria-label={texts.pictures.title}>
@@ -113,23 +129,30 @@ function RunPictures(props: {
           {(kind) => (
             <Tab
               kind={kind}
-              isChosen={kind === chosen() && code() === undefined}
-              choose={() => view.setPicture(kind === main()[0] ? undefined : kind)}
+              isChosen={kind === chosen() && code() === undefined && !showsFigures()}
+              choose={() => choose(kind === main()[0] ? undefined : kind)}
             />
           )}
         </For>
         <Show when={props.staging.code}>
-          <Tab kind="code" isChosen={code() !== undefined} choose={() => view.setPicture('code')} />
+          <Tab
+            kind="code"
+            isChosen={code() !== undefined && !showsFigures()}
+            choose={() => choose('code')}
+          />
+        </Show>
+        <Show when={props.figures}>
+          <Tab kind="figures" isChosen={showsFigures()} choose={() => setWantsFigures(true)} />
         </Show>
       </div>
-      <Show
-        when={code() === undefined}
-        fallback={
+      <Switch fallback={<Stack kinds={shown()} setup={props.setup} open={props.open} />}>
+        <Match when={showsFigures()}>
+          <Dynamic component={props.figures} />
+        </Match>
+        <Match when={code() !== undefined}>
           <DecidingCode experiment={model.experiment()?.id ?? ''} reference={code() ?? ''} />
-        }
-      >
-        <Stack kinds={shown()} setup={props.setup} open={props.open} />
-      </Show>
+        </Match>
+      </Switch>
     </>
   )
 }
@@ -164,10 +187,15 @@ function GroupPictures(props: {
 }
 
 function Tab(props: {
-  kind: PictureKind | 'code'
+  kind: PictureKind | 'code' | 'figures'
   isChosen: boolean
   choose: () => void
 }): JSX.Element {
+  const titles = () => ({
+    ...texts.pictures.kinds,
+    code: texts.sequence.codeTab,
+    figures: texts.verdict.figuresTab,
+  })
   return (
     <button
       type="button"
@@ -175,7 +203,7 @@ function Tab(props: {
       aria-pressed={props.isChosen}
       onClick={() => props.choose()}
     >
-      {props.kind === 'code' ? texts.sequence.codeTab : texts.pictures.kinds[props.kind]}
+      {titles()[props.kind]}
     </button>
   )
 }

@@ -1,0 +1,62 @@
+import '../styles/experiment.css'
+import '../styles/live-figures.css'
+import type { Figures } from '@lockstep/sim'
+import { createMemo, createSignal, type JSX, onCleanup, Show } from 'solid-js'
+import type { LocalizedMessage } from '../../session/protocol.ts'
+import { useApp } from '../app/context.ts'
+import { liveVerdictTexts } from '../live/verdict-texts.ts'
+import { localizedError } from '../session/session.ts'
+import { texts, translateMessage } from '../texts.ts'
+import { OverTime } from './over-time.tsx'
+import { type Column, Costs, FigureTable } from './summary.tsx'
+
+const everyMs = 2_000
+
+/** The charts and figures of a live run. Only a page that shows them asks for them. */
+export function LiveFigures(): JSX.Element {
+  const { model } = useApp()
+  const [figures, setFigures] = createSignal<Figures>()
+  const [problem, setProblem] = createSignal<LocalizedMessage>()
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let isShown = true
+  const poll = async (): Promise<void> => {
+    try {
+      const response = await model.request({ type: 'figures' })
+      if (response.type === 'figures') setFigures(response.figures)
+      setProblem(undefined)
+    } catch (error) {
+      setProblem(localizedError(error))
+    }
+    if (isShown) timer = setTimeout(() => void poll(), everyMs)
+  }
+  void poll()
+  onCleanup(() => {
+    isShown = false
+    clearTimeout(timer)
+  })
+  const columns = createMemo((): readonly Column[] => {
+    const current = figures()
+    return current === undefined ? [] : [{ title: '', figures: current, verdict: undefined }]
+  })
+  return (
+    <div
+      class="results live-figures"
+      role="group"
+      aria-label={texts.verdict.figuresTab}
+      tabindex={0}
+      data-testid="live-figures"
+    >
+      <Show when={problem()}>{(message) => <p role="alert">{translateMessage(message())}</p>}</Show>
+      <Show when={figures()} fallback={<p class="empty">{texts.loading}</p>}>
+        <OverTime columns={columns()} />
+        <div class="tables">
+          <section class="summary">
+            <FigureTable columns={columns()} />
+          </section>
+          <Costs columns={columns()} />
+        </div>
+        <p class="meta">{liveVerdictTexts.figuresNote}</p>
+      </Show>
+    </div>
+  )
+}

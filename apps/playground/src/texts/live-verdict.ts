@@ -1,0 +1,40 @@
+import { numbersIn } from './numbers.ts'
+
+const { count, counted } = numbersIn('en')
+
+/** The UI strings of a live run's verdict and figures. */
+export const liveVerdict = {
+  title: 'Final verdict',
+  stage: {
+    running: 'Provisional: nothing has been read back since the last action.',
+    concluding: 'Provisional until everything has been read back.',
+    final: 'Final. The next action makes it provisional again.',
+  },
+  examined: (n: number) => `Looked at ${counted(n, 'operation')}.`,
+  conclude: 'Heal, read back and judge',
+  concludeHint:
+    'Stops the load, ends all faults, reads everything back, and gives the final verdict.',
+  step: {
+    healing: 'Ending all faults…',
+    settling: 'Waiting for the cluster to settle…',
+    checking: 'Checking the history…',
+  },
+  reading: (done: number, of: number) =>
+    `Reading back: ${count.format(done)} of ${count.format(of)}`,
+  save: 'Save the history',
+  saving: 'Saving…',
+  saveHint: 'A file that “lockstep judge” checks',
+  notJudged: 'Not judged',
+  waiting: (names: readonly string[]) => `Waiting for the final reads: ${names.join(', ')}.`,
+  idle: (names: readonly string[]) => `Nothing to check in this history: ${names.join(', ')}.`,
+  off: {
+    invariants: 'Off in a live run: the invariants, which look inside simulated processes.',
+    replicas: 'Off in a live run: whether all replicas catch up and are equal.',
+    demands: 'Off in a live run: the demands on a whole scenario, such as serving somebody.',
+  },
+  outside:
+    'Outside clients are not in the history. If they change data that the page’s clients read, a violation may be theirs.',
+  forgotten: 'This page no longer holds the events of that moment.',
+  figuresNote:
+    'Measured on this server’s processes, from the first request to the latest response. Latency counts from the request.',
+}
