@@ -18,8 +18,10 @@ export const system = {
     all: (from: string, to: string) => `${from} is cut off from ${to}`,
   },
   rules: 'Rules',
+  soFar: (verdict: string) => `So far: ${verdict}`,
   standing: {
     holds: 'holds',
+    provisional: 'holds so far',
     violated: 'violated',
     unknown: 'undecided',
     pending: 'at the end',

@@ -18,8 +18,10 @@ export const systemZh: typeof system = {
     all: (from, to) => `“${from}”与“${to}”之间的网络已断开`,
   },
   rules: '规则',
+  soFar: (verdict) => `到目前为止：${verdict}`,
   standing: {
     holds: '成立',
+    provisional: '暂时成立',
     violated: '被违反',
     unknown: '无法判定',
     pending: '结束时检查',

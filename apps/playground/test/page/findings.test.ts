@@ -36,6 +36,15 @@ function violated(more: { step?: number; operations?: readonly number[] }): Verd
   return { is: 'violated', by: 'someone', text: JSON.stringify(more), ...more }
 }
 
+test('a live violation keeps its evidence when its operations and rows are gone', () => {
+  const run = runOf([])
+  run.header = { ...run.header, world: 'live' }
+  const evidence = [operation(7, 'c1', -9000, -8000)]
+  expect(findingsOf(run, [{ ...violated({ operations: [7] }), evidence }])).toMatchObject([
+    { row: 0, isForgotten: true, operations: evidence },
+  ])
+})
+
 describe('a violation is found', () => {
   const run = runOf([
     operation(0, 'c1', 0, 2000),

@@ -151,6 +151,17 @@ describe('the picture of a composed lab', () => {
     expect(evidenceOf(inputAt(row), requestsAt(inputAt(row)))).toHaveLength(2)
   })
 
+  test('shows no rule of a live run as kept before the final verdict', () => {
+    const input = inputAt(0)
+    const header = { ...input.run.header, world: 'live' }
+    const run = Object.create(input.run, { header: { value: header } }) as typeof input.run
+    const verdicts = [{ is: 'holds', text: '', rule: run.header.system?.rules[0] }] as const
+    const standings = (stage: 'running' | 'final') =>
+      rulesAt({ ...input, run }, verdicts, stage).map(({ standing }) => standing)
+    expect(standings('running')).toEqual(['provisional', 'pending'])
+    expect(standings('final')).toEqual(['holds', 'unchecked'])
+  })
+
   test("follows a request's parts in their order, and never shows the future", () => {
     fc.assert(
       fc.property(fc.nat(whole.run.length - 1), (row) => {

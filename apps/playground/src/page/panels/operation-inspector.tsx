@@ -14,7 +14,12 @@ import { participantName, translateFact } from '../translate-run.ts'
 /** One operation: its client, its time, how it ended, and the violations that involve it. */
 export function OperationInspector(props: { id: number }): JSX.Element {
   const { model } = useApp()
-  const operation = createMemo(() => model.run()?.operations.find(({ id }) => id === props.id))
+  const operation = createMemo(() =>
+    [
+      ...(model.run()?.operations ?? []),
+      ...findingsIn(model).flatMap((one) => one.operations),
+    ].find(({ id }) => id === props.id),
+  )
   return (
     <Show when={operation()} fallback={<p class="empty">{texts.inspector.empty}</p>}>
       {(it) => (

@@ -1,17 +1,19 @@
 import type { Verdict } from '@lockstep/process'
 import { createMemo, For, type JSX, Show } from 'solid-js'
+import type { OperationCard } from '../../session/protocol.ts'
 import { useApp } from '../app/context.ts'
 import { findingsIn } from '../app/findings.ts'
 import { flawsOf } from '../app/lab.ts'
 import { goToViolation, showEvidence } from '../app/navigation.ts'
 import { translate, translateName, texts } from '../texts.ts'
+import { liveVerdictTexts } from '../live/verdict-texts.ts'
+import { VerdictGaps } from './verdict-gaps.tsx'
 import { OperationList } from './operation-inspector.tsx'
 import { translateFact } from '../translate-run.ts'
 
 /** The verdicts of all checkers, and the operations that prove them. */
 export function VerdictPanel(): JSX.Element {
-  const app = useApp()
-  const { model } = app
+  const { model } = useApp()
   const judged = model.recording.judged
   const others = createMemo<readonly Verdict[]>(() =>
     (judged()?.verdicts ?? []).filter(({ text }) => text !== judged()?.verdict.text),
@@ -23,24 +25,26 @@ export function VerdictPanel(): JSX.Element {
         {(current) => (
           <>
             <VerdictText verdict={current().verdict} main />
-            <p class="meta">
-              {texts.verdict.examined(model.run()?.operations.length ?? 0, current().steps)}
-            </p>
-            <Expectation is={current().verdict.is} />
+            <Show
+              when={current().live}
+              fallback={
+                <>
+                  <p class="meta">
+                    {texts.verdict.examined(model.run()?.operations.length ?? 0, current().steps)}
+                  </p>
+                  <Expectation is={current().verdict.is} />
+                </>
+              }
+            >
+              {(live) => (
+                <p class="meta">
+                  {liveVerdictTexts.examined(live().operations)}{' '}
+                  {liveVerdictTexts.stage[live().stage]}
+                </p>
+              )}
+            </Show>
             <Show when={current().verdict.is === 'violated'}>
-              <div class="row wrap verdict-actions">
-                <button
-                  type="button"
-                  class="button primary"
-                  data-testid="show-evidence"
-                  onClick={() => showEvidence(app)}
-                >
-                  {texts.verdict.showEvidence}
-                </button>
-                <button type="button" class="button" onClick={() => goToViolation(model)}>
-                  {texts.verdict.toViolation}
-                </button>
-              </div>
+              <ViolationButtons />
             </Show>
             <Evidence />
             <Show when={others().length > 0}>
@@ -55,10 +59,37 @@ export function VerdictPanel(): JSX.Element {
                 </For>
               </ul>
             </Show>
+            <Show when={current().live}>{(live) => <VerdictGaps live={live()} />}</Show>
           </>
         )}
       </Show>
     </div>
+  )
+}
+
+/** The ways to a violation's moment, which a long live run may have left behind. */
+function ViolationButtons(): JSX.Element {
+  const app = useApp()
+  const { model } = app
+  return (
+    <Show
+      when={findingsIn(model).some(({ isForgotten }) => !isForgotten)}
+      fallback={<p class="meta">{liveVerdictTexts.forgotten}</p>}
+    >
+      <div class="row wrap verdict-actions">
+        <button
+          type="button"
+          class="button primary"
+          data-testid="show-evidence"
+          onClick={() => showEvidence(app)}
+        >
+          {texts.verdict.showEvidence}
+        </button>
+        <button type="button" class="button" onClick={() => goToViolation(model)}>
+          {texts.verdict.toViolation}
+        </button>
+      </div>
+    </Show>
   )
 }
 
@@ -79,9 +110,15 @@ function ActiveFlaws(): JSX.Element {
 /** The operations of all violations. */
 function Evidence(): JSX.Element {
   const { model } = useApp()
-  const operations = createMemo(() => [
-    ...new Set(findingsIn(model).flatMap((finding) => finding.operations)),
-  ])
+  // Each check of a live run brings new cards. The old ones stay, so that their buttons keep the focus.
+  const operations = createMemo<readonly OperationCard[]>(
+    () => {
+      const all = findingsIn(model).flatMap((finding) => finding.operations)
+      return [...new Map(all.map((card) => [card.id, card])).values()]
+    },
+    [],
+    { equals: (a, b) => JSON.stringify(a) === JSON.stringify(b) },
+  )
   return (
     <Show when={operations().length > 0}>
       <h3>{texts.verdict.evidence}</h3>

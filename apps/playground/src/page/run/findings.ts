@@ -1,5 +1,6 @@
-import type { Fact, Verdict } from '@lockstep/process'
+import type { Fact } from '@lockstep/process'
 import type { OperationCard } from '../../session/protocol.ts'
+import type { RuleVerdict } from '../../session/system.ts'
 import type { Run } from './run.ts'
 
 /** A violation, with its position in the run. */
@@ -10,19 +11,24 @@ export interface Finding {
   readonly by: string
   /** The row at which the violation becomes observable. */
   readonly row: number
+  /** Whether that was before the oldest row that the page holds of a live run. `row` is then the oldest one. */
+  readonly isForgotten: boolean
   /** The operations that contradict each other, in the order in which they began. */
   readonly operations: readonly OperationCard[]
 }
 
 /** The violations among some verdicts, in the order in which they could be seen. */
-export function findingsOf(run: Run, verdicts: readonly Verdict[]): readonly Finding[] {
+export function findingsOf(run: Run, verdicts: readonly RuleVerdict[]): readonly Finding[] {
   return verdicts
     .flatMap((verdict): Finding[] => {
       if (verdict.is !== 'violated') return []
       const { by, text, fact, step, operations: ids = [] } = verdict
-      const operations = run.operations.filter(({ id }) => ids.includes(id))
+      const operations = verdict.evidence ?? run.operations.filter(({ id }) => ids.includes(id))
       const row = step === undefined ? rowOfLastResponse(run, operations) : rowOfStep(run, step)
-      return [{ by, text, ...(fact && { fact }), row, operations }]
+      const isForgotten = row < 0 && run.header.world === 'live'
+      return [
+        { by, text, ...(fact && { fact }), row: isForgotten ? 0 : row, isForgotten, operations },
+      ]
     })
     .sort((a, b) => a.row - b.row)
 }
@@ -38,7 +44,8 @@ function rowOfLastResponse(run: Run, operations: readonly OperationCard[]): numb
   const responseTimes = operations.flatMap(({ outcome, endedAt }) =>
     outcome === 'ok' && endedAt !== undefined ? [endedAt] : [],
   )
-  return responseTimes.length === 0
-    ? run.trace.length - 1
-    : run.trace.rowAt(Math.max(...responseTimes))
+  if (responseTimes.length > 0) return run.trace.rowAt(Math.max(...responseTimes))
+  if (run.header.world !== 'live' || operations.length === 0) return run.trace.length - 1
+  // The end of a live run moves on.
+  return run.trace.rowAt(Math.max(...operations.map((one) => one.endedAt ?? one.invokedAt)))
 }

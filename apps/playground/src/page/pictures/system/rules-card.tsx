@@ -1,4 +1,5 @@
 import Check from 'lucide-solid/icons/check'
+import CircleDashed from 'lucide-solid/icons/circle-dashed'
 import CircleQuestionMark from 'lucide-solid/icons/circle-question-mark'
 import Dot from 'lucide-solid/icons/dot'
 import X from 'lucide-solid/icons/x'
@@ -9,6 +10,7 @@ import { systemTexts } from './texts.ts'
 
 const icons = {
   holds: Check,
+  provisional: CircleDashed,
   violated: X,
   unknown: CircleQuestionMark,
   pending: Dot,

@@ -1,3 +1,4 @@
+import type { Stage } from '../../../session/live-verdict-protocol.ts'
 import type { RuleVerdict } from '../../../session/system.ts'
 import { findingsOf } from '../../run/findings.ts'
 import { translateName } from '../../texts.ts'
@@ -14,21 +15,27 @@ export interface Rule {
 
 /**
  * A violation shows from its moment on, and any other verdict at the end of the run. A live cluster has no end,
- * and shows its last check. `verdicts` is `undefined` until the run is judged.
+ * and shows its last check, which is provisional before the stage `final`. `verdicts` is `undefined` until the run is judged.
  */
 export function rulesAt(
   { run, moment }: PictureInput,
   verdicts: readonly RuleVerdict[] | undefined,
+  stage?: Stage,
 ): readonly Rule[] {
   const isOver = run.header.world === 'live' || (verdicts && moment.row >= run.length - 1)
+  const isProvisional = run.header.world === 'live' && stage !== 'final'
   return (run.header.system?.rules ?? []).map((rule): Rule => {
     const name = translateName('checker', rule)
     const verdict = verdicts?.find((one) => one.rule === rule)
     const [finding] = findingsOf(run, verdict === undefined ? [] : [verdict])
     const isKnown = finding === undefined ? isOver : finding.row <= moment.row
-    if (verdict !== undefined && isKnown)
-      return { name, standing: verdict.is, text: translateFact(run, verdict) }
-    const standing = isKnown && run.header.world !== 'live' ? 'unchecked' : 'pending'
+    if (verdict !== undefined && isKnown) {
+      const text = translateFact(run, verdict)
+      return verdict.is === 'holds' && isProvisional
+        ? { name, standing: 'provisional', text: systemTexts.soFar(text) }
+        : { name, standing: verdict.is, text }
+    }
+    const standing = isKnown && !isProvisional ? 'unchecked' : 'pending'
     return { name, standing, text: systemTexts.standing[standing] }
   })
 }

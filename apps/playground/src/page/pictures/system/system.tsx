@@ -35,7 +35,10 @@ export function System(props: { input: PictureInput; open: (group: string) => vo
     const operation = pinned() ?? latestOf(props.input, requests())
     return operation && waterfallOf(props.input, operation)
   })
-  const rules = createMemo(() => rulesAt(props.input, model.recording.judged()?.verdicts))
+  const rules = createMemo(() => {
+    const judged = model.recording.judged()
+    return rulesAt(props.input, judged?.verdicts, judged?.live?.stage)
+  })
   return (
     <div class="system" data-testid="system">
       <Architecture
