@@ -44,7 +44,7 @@ function ends(later: Fault, fault: Fault): boolean {
   if (!('to' in later && 'to' in fault)) return false
   const isSameLink = later.from === fault.from && later.to === fault.to
   const isReverse = later.from === fault.to && later.to === fault.from
-  const covers = isSameLink || (isReverse && 'both' in later && later.both === true)
+  const covers = isSameLink || (isReverse && 'both' in later && later.both)
   const undone = later.do === 'mend' ? 'cut' : later.do === 'release' ? 'hold' : later.do
   return covers && undone === fault.do
 }

@@ -73,7 +73,7 @@ function notesOf(lab: Lab, { verdict, verdicts, last }: VerdictLog): readonly st
   const { waiting, idle } = silentCheckers(lab, verdicts, isFinal)
   const silent = [...waiting, ...idle]
   return [
-    ...verdicts.flatMap((one) => (one === verdict ? [] : [`${one.is}  ${one.text}.`])),
+    ...verdicts.flatMap((one) => (one === verdict ? [] : [`  ${one.is}  ${one.text}.`])),
     ...(silent.length > 0 ? [`These checkers had nothing to judge: ${silent.join(', ')}.`] : []),
     ...(isFinal ? [] : ['The history ends without final reads, so the verdict is provisional.']),
   ]
