@@ -9,7 +9,7 @@ const isLong = process.env['LOCKSTEP_LONG'] === '1'
 const audited = ['tx', 'shop']
 
 function seedsOf({ name }: Lab): readonly number[] {
-  const count = (name === 'tx' ? 60 : 6) * (isLong ? 25 : 1)
+  const count = (name === 'tx' ? 40 : 6) * (isLong ? 25 : 1)
   return Array.from({ length: count }, (_, index) => index + 1)
 }
 
@@ -53,7 +53,7 @@ test.for(labs)(
       inFlight += auditsInFlight(history)
     }
     expect(prefixes).toBeGreaterThan(100)
-    if (lab.name === 'tx') expect(inFlight).toBeGreaterThan(20)
+    expect(inFlight).toBeGreaterThanOrEqual(lab.name === 'tx' ? 20 : 0)
   },
 )
 

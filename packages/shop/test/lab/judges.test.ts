@@ -286,6 +286,5 @@ test('an audit that breaks a rule counts although a later one does not', () => {
     { ...base, type: 'ok', value: { ...audit, spent: [] } },
   ]
   const history = withAudit([...events, ...unpaid], audit)
-  const violations = judges.map((one) => one.judge(history)).filter((one) => one?.is !== 'holds')
-  expect(violations).toMatchObject([{ is: 'violated', by: 'money conserved', operations: [0, 50] }])
+  expect(violations(history)).toMatchObject([{ by: 'money conserved', operations: [0, 50] }])
 })
