@@ -8,6 +8,7 @@ import { type Group, groupOf, groupsOf } from '../app/catalogue.ts'
 import { createEditor } from '../form/editor.ts'
 import { Form } from '../form/form.tsx'
 import { StepQuestion } from '../guide-text/step-question.tsx'
+import { Conclusion } from '../live/conclusion.tsx'
 import { Collapsible } from '../parts/collapsible.tsx'
 import { texts } from '../texts.ts'
 import { Branches } from './branches.tsx'
@@ -30,6 +31,7 @@ export function Sidebar(): JSX.Element {
         rail = element
       }}
     >
+      <Conclusion isOwner />
       <OutsideClients />
       <Show when={'task' in (guide.steps()[guide.index()]?.ask ?? {})}>
         <StepQuestion />
