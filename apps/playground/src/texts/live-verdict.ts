@@ -10,7 +10,7 @@ export const liveVerdict = {
     concluding: 'Provisional until everything has been read back.',
     final: 'Final. The next action makes it provisional again.',
   },
-  examined: (n: number) => `Looked at ${counted(n, 'operation')}.`,
+  examined: (n: number) => `Looked at ${counted(n, 'operation')}`,
   conclude: 'Heal, read back and judge',
   concludeHint:
     'Stops the load, ends all faults, reads everything back, and gives the final verdict.',

@@ -7,7 +7,7 @@ export const liveVerdictZh: typeof liveVerdict = {
     concluding: '读回全部数据之前，结论仍是暂定的。',
     final: '这是最终结论。再有新的操作，它会重新变为暂定。',
   },
-  examined: (n) => `检查了 ${n} 个操作。`,
+  examined: (n) => `检查了 ${n} 个操作`,
   conclude: '恢复、读回并判定',
   concludeHint: '停止负载，恢复所有故障，读回全部数据，然后给出最终结论。',
   step: {

@@ -38,7 +38,8 @@ export function VerdictPanel(): JSX.Element {
             >
               {(live) => (
                 <p class="meta">
-                  {liveVerdictTexts.examined(live().operations)}{' '}
+                  {liveVerdictTexts.examined(live().operations)}
+                  <br />
                   {liveVerdictTexts.stage[live().stage]}
                 </p>
               )}
