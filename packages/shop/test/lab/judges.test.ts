@@ -277,3 +277,14 @@ describe("the shop's rules", () => {
     expect(verdicts).toEqual(['unknown', 'holds'])
   })
 })
+
+test('an audit that breaks a rule counts although a later one does not', () => {
+  const { events, audit } = saleOf({ items: 3, requests: [] })
+  const base = { id: 50, at: 50, client: 'you' }
+  const unpaid: Event[] = [
+    { ...base, type: 'invoke', op: { type: 'audit' } },
+    { ...base, type: 'ok', value: { ...audit, spent: [] } },
+  ]
+  const history = withAudit([...events, ...unpaid], audit)
+  expect(violations(history)).toMatchObject([{ by: 'money conserved', operations: [0, 50] }])
+})
