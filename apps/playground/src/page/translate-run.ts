@@ -1,5 +1,6 @@
 import type { Fact, NodeId } from '@lockstep/process'
 import { type Label, Speaker, type Summary } from '@lockstep/sim'
+import type { OperationCard } from '../session/protocol.ts'
 import type { RunHeader, Run } from './run/run.ts'
 import { language, translate, translateName, translations } from './texts.ts'
 
@@ -47,6 +48,11 @@ export function translateLabel(
   return run === undefined || label === undefined || language() === 'en'
     ? translate(text)
     : speakerOf(run).say(label)
+}
+
+/** An operation with its result, in the language of the page. */
+export function translateOperation(run: Run | undefined, { text, label }: OperationCard): string {
+  return translateLabel(run, text, label)
 }
 
 /** An epoch with the lab's word for it: 'term 3'. */

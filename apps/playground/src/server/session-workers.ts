@@ -1,6 +1,6 @@
 import type { Worker } from 'node:worker_threads'
 import type { SessionSettings } from '../session/worker-thread.ts'
-import { startWorker } from './start-worker.ts'
+import { startWorker } from '../node/start-worker.ts'
 
 /** Starts the sessions' worker threads. One spare is kept warm, so a page need not wait for all areas to load. */
 export class SessionWorkers {

@@ -88,72 +88,18 @@ export class Recording {
     )
   }
 
+  /** Takes the messages that describe a run, and ignores the others. */
   receive(message: FromSession): void {
-    switch (message.type) {
-      case 'opened':
-        this.#onOpened(message)
-        break
-      case 'traced':
-        this.#openTraced(message)
-        break
-      case 'rows':
-        this.#addRows(message)
-        break
-      case 'summaries':
-        this.#run?.summarize(message.changes)
-        this.#notifySoon()
-        break
-      case 'nodes':
-        this.#run?.setNodes(message.row, message.nodes, message.next)
-        this.#notifySoon()
-        break
-      case 'history':
-        if (this.#run !== undefined) this.#run.operations = message.operations
-        this.#notifySoon()
-        break
-      case 'judged':
-        this.#notify()
-        this.#setJudged(message)
-        break
-      case 'starting':
-        this.#onStarting(message.ready)
-        break
-      case 'gateway':
-        this.#setGateway(message)
-        break
-      case 'progress':
-        this.#setProgress(message)
-        break
-      case 'welcome':
-      case 'clients':
-      case 'ready':
-      case 'links':
-      case 'audience':
-      case 'identity':
-      case 'actions':
-      case 'attached':
-      case 'detached':
-      case 'keyframe':
-      case 'operations':
-      case 'views':
-      case 'words':
-      case 'searching':
-      case 'found':
-      case 'swept':
-      case 'form':
-      case 'figures':
-      case 'history-text':
-      case 'measured':
-      case 'unbroken':
-      case 'planned':
-      case 'tried':
-      case 'hits':
-      case 'told':
-      case 'message':
-      case 'done':
-      case 'refused':
-        break
-    }
+    if (message.type === 'opened') this.#onOpened(message)
+    else if (message.type === 'traced') this.#openTraced(message)
+    else if (message.type === 'rows') this.#addRows(message)
+    else if (message.type === 'starting') this.#onStarting(message.ready)
+    else if (message.type === 'gateway') this.#setGateway(message)
+    else if (message.type === 'progress') this.#setProgress(message)
+    else if (message.type === 'judged') {
+      this.#notify()
+      this.#setJudged(message)
+    } else if (this.#run !== undefined && annotate(this.#run, message)) this.#notifySoon()
   }
 
   /** Loads a complete prerecorded run. */
@@ -262,4 +208,13 @@ export class Recording {
     const pauseMs = Math.max(notifyEveryMs, rows / rowsPerNotifyMs)
     this.#notifyTimer ??= setTimeout(() => this.#notify(), pauseMs)
   }
+}
+
+/** Adds what a message says about a run's rows. Returns whether it is such a message. */
+function annotate(run: Run, message: FromSession): boolean {
+  if (message.type === 'summaries') run.summarize(message.changes)
+  else if (message.type === 'nodes') run.setNodes(message.row, message.nodes, message.next)
+  else if (message.type === 'history') run.operations = message.operations
+  else return false
+  return true
 }

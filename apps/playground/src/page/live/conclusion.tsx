@@ -7,6 +7,9 @@ import { saveFile } from '../app/save-file.ts'
 import { localizedError } from '../session/session.ts'
 import { liveVerdictTexts as words } from './verdict-texts.ts'
 
+/** Keeps the parts of a long history within the server's rate of requests. */
+const partPauseMs = 30
+
 /** The stage of a live run's verdict. The owner can make it final, and save the history. */
 export function Conclusion(props: { isOwner: boolean }): JSX.Element {
   const { model } = useApp()
@@ -88,6 +91,7 @@ async function saveHistory(model: Model): Promise<void> {
     if (response.type !== 'history-text') throw new Error(`Unexpected response: ${response.type}`)
     text += response.text
     part = response.next
+    await new Promise((resolve) => setTimeout(resolve, partPauseMs))
   } while (part !== undefined)
   saveFile(name, text, 'application/jsonl')
 }

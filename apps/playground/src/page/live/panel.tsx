@@ -6,6 +6,7 @@ import type { LiveSession } from '../app/live/live-session.ts'
 import { participantName } from '../translate-run.ts'
 import { Actions } from './actions.tsx'
 import { attempt } from './attempt.ts'
+import { Conclusion } from './conclusion.tsx'
 import { Links } from './links.tsx'
 import { liveTexts } from './texts.ts'
 
@@ -44,6 +45,7 @@ export function LivePanel(props: { session: LiveSession }): JSX.Element {
           </section>
         )}
       </Show>
+      <Conclusion isOwner={session.isOwner && attached() !== undefined} />
       <Show when={session.isOwner && attached()}>
         <Links session={session} />
       </Show>

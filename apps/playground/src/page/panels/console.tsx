@@ -4,7 +4,7 @@ import type { OperationCard, LocalizedMessage } from '../../session/protocol.ts'
 import { useApp } from '../app/context.ts'
 import { labOf } from '../app/lab.ts'
 import { localizedError } from '../session/session.ts'
-import { translateLabel } from '../translate-run.ts'
+import { translateOperation } from '../translate-run.ts'
 import { translateMessage, texts } from '../texts.ts'
 import { CommandLine } from './command-line.tsx'
 import { outcomeOf } from './outcome.ts'
@@ -100,7 +100,7 @@ function OwnOperation(props: { operation: OperationCard }): JSX.Element {
           model.player.seek(props.operation.endedAt ?? props.operation.invokedAt)
         }}
       >
-        <code>{translateLabel(model.run(), props.operation.text, props.operation.label)}</code>
+        <code>{translateOperation(model.run(), props.operation)}</code>
         <span>{outcomeOf(props.operation)}</span>
       </button>
     </li>

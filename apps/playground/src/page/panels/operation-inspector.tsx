@@ -9,7 +9,7 @@ import { texts } from '../texts.ts'
 import type { Run } from '../run/run.ts'
 import { Causes } from './causes.tsx'
 import { outcomeOf } from './outcome.ts'
-import { participantName, translateFact } from '../translate-run.ts'
+import { participantName, translateFact, translateOperation } from '../translate-run.ts'
 
 /** One operation: its client, its time, how it ended, and the violations that involve it. */
 export function OperationInspector(props: { id: number }): JSX.Element {
@@ -25,7 +25,7 @@ export function OperationInspector(props: { id: number }): JSX.Element {
       {(it) => (
         <>
           <p class="lead">
-            <code>{it().text}</code>
+            <code>{translateOperation(model.run(), it())}</code>
           </p>
           <dl class="facts">
             <dt>{texts.inspector.client}</dt>
@@ -140,7 +140,8 @@ function OperationButton(props: { operation: OperationCard }): JSX.Element {
       }}
     >
       <code>
-        {participantName(model.run(), props.operation.client)}: {props.operation.text}
+        {participantName(model.run(), props.operation.client)}:{' '}
+        {translateOperation(model.run(), props.operation)}
       </code>
       <span>{outcomeOf(props.operation)}</span>
     </button>

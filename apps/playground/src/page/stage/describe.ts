@@ -2,7 +2,7 @@ import { type NodeId, unreachable } from '@lockstep/process'
 import { finalReaderId, personId } from '@lockstep/sim'
 import type { Moment } from '../app/player.ts'
 import type { Run } from '../run/run.ts'
-import { participantName, translateLabel } from '../translate-run.ts'
+import { participantName, translateOperation } from '../translate-run.ts'
 import { translateName, texts } from '../texts.ts'
 import { describeClient, nodeLabelOf } from './accessible-name.ts'
 import { appearanceAt, type NodeAppearance } from './appearance.ts'
@@ -24,12 +24,7 @@ export function describe(target: Target, run: Run, moment: Moment): Tip | undefi
       const use = id === personId ? [tip.you] : id === finalReaderId ? [tip.final] : []
       return {
         heading,
-        lines: [
-          ...use,
-          ...(operation === undefined
-            ? []
-            : [translateLabel(run, operation.text, operation.label)]),
-        ],
+        lines: [...use, ...(operation === undefined ? [] : [translateOperation(run, operation)])],
       }
     }
     case 'message': {

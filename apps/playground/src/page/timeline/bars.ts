@@ -1,12 +1,15 @@
 import type { OperationCard } from '../../session/protocol.ts'
 import type { Finding } from '../run/findings.ts'
 import type { Run } from '../run/run.ts'
+import { translateOperation } from '../translate-run.ts'
 import type { RowLayout } from './lanes.ts'
 import { type Scale, toX } from './scale.ts'
 
 /** An operation as a bar in the lane of its client, from invocation to completion. */
 export interface Bar {
   readonly operation: OperationCard
+  /** In the language of the page. */
+  readonly text: string
   readonly x1: number
   readonly x2: number
   /** The top of the bar. */
@@ -45,7 +48,8 @@ export function barsIn(
       const related = findings.filter((finding) =>
         finding.operations.some(({ id }) => id === operation.id),
       )
-      bars.push({ operation, x1, x2, y, height, findings: related })
+      const text = translateOperation(run, operation)
+      bars.push({ operation, text, x1, x2, y, height, findings: related })
     })
   }
   return bars

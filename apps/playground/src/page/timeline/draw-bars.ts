@@ -70,14 +70,14 @@ function drawLabels(
 ): void {
   const right = scale.left + scale.width
   const lastEnd = Math.max(...bars.flatMap((bar) => (bar.findings.length > 0 ? [bar.x2] : [])))
-  for (const { operation, x1, x2, y, height, findings } of bars) {
+  for (const { text, x1, x2, y, height, findings } of bars) {
     if (findings.length === 0 && x2 - x1 <= 2 * padding) continue
-    const { width } = context.measureText(operation.text)
+    const { width } = context.measureText(text)
     const left = Math.max(x1, scale.left) + padding
     const isInside = height >= textHeight && width <= Math.min(x2, right) - padding - left
     if (isInside) {
       context.fillStyle = findings.length > 0 ? theme.violation : theme.text2
-      context.fillText(operation.text, left, y + height / 2 + 0.5)
+      context.fillText(text, left, y + height / 2 + 0.5)
     } else if (findings.length > 0) {
       const end = x2 === lastEnd ? x2 : right - padding
       const x = Math.max(scale.left, Math.min(x1, end - width))
@@ -85,7 +85,7 @@ function drawLabels(
       context.fillStyle = theme.background
       context.fillRect(x - 1, below - textHeight / 2 - 1, width + 2, textHeight + 2)
       context.fillStyle = theme.violation
-      context.fillText(operation.text, x, below)
+      context.fillText(text, x, below)
     }
   }
 }

@@ -5,7 +5,7 @@ import type { PositionedTip } from '../stage/tooltip.tsx'
 import { outcomeOf } from '../panels/outcome.ts'
 import { texts } from '../texts.ts'
 import type { Run } from '../run/run.ts'
-import { participantName, translateFact } from '../translate-run.ts'
+import { participantName, translateFact, translateOperation } from '../translate-run.ts'
 import type { Bar } from './bars.ts'
 import { toTime } from './scale.ts'
 import type { TimeWindow } from './time-window.ts'
@@ -124,7 +124,7 @@ export class ScrubHandler {
 /** The tooltip for an operation: its outcome and violations. */
 function tipOfBar({ operation, findings }: Bar, run: Run | undefined): PositionedTip['tip'] {
   return {
-    heading: `${participantName(run, operation.client)}: ${operation.text}`,
+    heading: `${participantName(run, operation.client)}: ${translateOperation(run, operation)}`,
     lines: [outcomeOf(operation), ...findings.map((finding) => translateFact(run, finding))],
   }
 }

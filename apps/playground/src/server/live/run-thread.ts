@@ -7,7 +7,7 @@ import type {
   ToLiveThread,
 } from '../../live/thread-protocol.ts'
 import { failureOf, shutdownTimeoutMs } from '../../session/shutdown.ts'
-import { startWorker } from '../start-worker.ts'
+import { startWorker } from '../../node/start-worker.ts'
 
 /** What the thread reports without being asked. */
 export type ThreadEvent = Exclude<FromLiveThread, { readonly type: 'response' }>

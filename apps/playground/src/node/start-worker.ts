@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads'
-import { programAt } from '../node/program.ts'
+import { programAt } from './program.ts'
 
 const memoryMaxMb = 1024
 
