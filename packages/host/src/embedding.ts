@@ -18,7 +18,8 @@ import { reachedWithinMs } from './bootstrap.ts'
 import { connectClient, type LiveClient } from './client.ts'
 import { endpointOf, tryLinkUrl } from './links/address.ts'
 import { type TlsOptions, tlsRule } from './links/tls.ts'
-import { type NodeOptions, type HostedNode, startNode } from './node.ts'
+import { type HostedNode, startNode } from './node.ts'
+import type { NodeOptions } from './node-options.ts'
 
 /** The addresses and credentials of a cluster. */
 export interface PeerOptions {

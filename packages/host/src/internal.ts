@@ -2,6 +2,7 @@
 export { emptyDisk, reachedWithinMs } from './bootstrap.ts'
 export { startInDirectory } from './data-directory.ts'
 export { bootstrapOf } from './embedding.ts'
+export type { Emulation } from './emulation.ts'
 export { followRenewals } from './links/tls.ts'
 export { joinHostPort, listenOn } from './listen.ts'
 export { hasCode } from './system-error.ts'

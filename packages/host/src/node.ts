@@ -1,14 +1,7 @@
 // Over 450 lines: the options of a node, and the one class that starts and stops its components in order.
 import { type KeyObject, randomInt, randomUUID } from 'node:crypto'
-import type { Build, Message, Milliseconds, NodeId, Shapes } from '@lockstep/process'
-import {
-  checkOptions,
-  endsWithin,
-  guarded,
-  messageOf,
-  option,
-  type OptionRules,
-} from '@lockstep/process/async'
+import type { Message, Milliseconds, NodeId } from '@lockstep/process'
+import { checkOptions, endsWithin, guarded, messageOf } from '@lockstep/process/async'
 import { BundleCache } from './bundle-cache.ts'
 import { HostClock } from './clock.ts'
 import { type Codec, codecOf } from './codec.ts'
@@ -19,25 +12,20 @@ import { badLimit, HostError } from './host-error.ts'
 import { Incarnation } from './incarnation.ts'
 import type { Connection } from './links/connection.ts'
 import { closeTimeoutMs } from './links/graceful-close.ts'
-import { limitRules, limitsOf } from './links/limits.ts'
+import { limitsOf } from './links/limits.ts'
 import type { LinkLimits } from './links/link.ts'
 import { secretKey } from './links/secret.ts'
 import { LinkServer } from './links/server.ts'
-import {
-  requiresClientCert,
-  credentialsOf,
-  listeningOptions,
-  type TlsOptions,
-  tlsRule,
-} from './links/tls.ts'
-import { linkPath, nameRule } from './links/wire.ts'
+import { requiresClientCert, credentialsOf, listeningOptions } from './links/tls.ts'
+import { linkPath } from './links/wire.ts'
 import { joinHostPort } from './listen.ts'
 import { isLoopback } from './loopback.ts'
 import type { NodeFault } from './node-fault.ts'
 import type { Attachment } from './attachment.ts'
+import { type NodeOptions, nodeOptionRules } from './node-options.ts'
 import { Router } from './router.ts'
 import { Stall } from './stall.ts'
-import { type NodeEvent, Tracer } from './tracer.ts'
+import { Tracer } from './tracer.ts'
 import { Turn } from './turn.ts'
 import { diskError } from './wal/disk-error.ts'
 import { DirectoryFiles, makeDurableDirectory } from './wal/files.ts'
@@ -45,89 +33,6 @@ import { lockDirectory } from './wal/lock.ts'
 import type { DirectoryLock } from './wal/owner.ts'
 import { WriteAheadLog } from './wal/log.ts'
 import type { TornTail } from './wal/recover.ts'
-
-/** Options of `startNode`. */
-export interface NodeOptions {
-  readonly id: NodeId
-  /** The name of the cluster. Peers and clients must give the same name. */
-  readonly cluster: string
-  /**
-   * The secret that all peers, clients and control links must know.
-   *
-   * A link that fails to authenticate gets no messages, and is closed after a timeout. The secret only
-   * authenticates; use `tls` to encrypt.
-   */
-  readonly secret?: string
-  /**
-   * Encrypts all links, whatever the scheme of their addresses. With a `ca`, the node admits only peers,
-   * clients and control links whose certificates that CA has signed.
-   */
-  readonly tls?: TlsOptions | undefined
-  /** This node's own directory for its log and snapshots. Created if missing. */
-  readonly directory: string
-  /** The address to listen on. Default: `127.0.0.1`. Any other needs a secret, or `tls` with a `ca`. */
-  readonly host?: string
-  /** The port to listen on. Default: 0, which picks a free port. */
-  readonly port?: number
-  /** The addresses of the peers, by id: `host:port`, or a WebSocket URL. */
-  readonly peers?: Readonly<Record<NodeId, string>>
-  readonly build: Build
-  /** The field lists of the most frequent messages and entries, for a compact encoding. */
-  readonly shapes?: Shapes
-  /** The seed of `random`; random by default. */
-  readonly seed?: number
-  /** The size limit of a message. The node refuses larger ones. Default: 8 MiB. */
-  readonly messageBytesMax?: number
-  /** New messages to a receiver are dropped while more than this is queued for it. Default: 32 MiB. */
-  readonly queueBytesMax?: number
-  /**
-   * The maximum number of connected clients. Peers and control links have separate quotas. Default: 1,024.
-   *
-   * Further clients get `too-many-links`, as do control links and unknown nodes beyond 64 each. A known peer's
-   * fifth link closes its oldest. Pending handshakes have this limit too, but at least 64; beyond it, the oldest
-   * one of the busiest IP address is closed.
-   */
-  readonly linksMax?: number
-  /** The handshake timeout of a new connection. Default: 5,000. */
-  readonly handshakeMs?: Milliseconds
-  /**
-   * The heartbeat timeout of a link. When it expires, the link is closed and its dialler reconnects. Default:
-   * 8,000.
-   */
-  readonly silenceMs?: Milliseconds
-  /** The disk quota. When it is reached, the node fails with `disk-full`. Default: no limit. */
-  readonly diskBytesMax?: number
-  /** The size of a log segment. Default: 8 MiB. */
-  readonly segmentBytes?: number
-  /** Called after each write to the log, with its size and the time until it was durable. */
-  readonly onSync?: (took: Milliseconds, bytes: number) => void
-  /**
-   * Called synchronously for rare events: starts, stops, marks, links to peers, faults.
-   *
-   * The call comes in the middle of a step, so it must be fast.
-   */
-  readonly onEvent?: (event: NodeEvent) => void
-}
-
-const rules: OptionRules<NodeOptions> = {
-  ...limitRules,
-  id: option.required(nameRule),
-  cluster: option.required(nameRule),
-  secret: option.text,
-  tls: tlsRule,
-  directory: option.required(option.text),
-  host: option.text,
-  port: option.count({ min: 0, max: 65_535 }),
-  peers: option.any,
-  build: option.required(option.callback),
-  shapes: option.any,
-  seed: option.number({ min: Number.NEGATIVE_INFINITY }),
-  linksMax: option.number({ min: 0 }),
-  diskBytesMax: option.number({ min: 0 }),
-  segmentBytes: option.number({ min: 0 }),
-  onSync: option.callback,
-  onEvent: option.callback,
-}
 
 /** A running node. */
 export interface RunningNode extends AsyncDisposable {
@@ -188,7 +93,7 @@ export interface HostedNode extends RunningNode {
  * - `step-failed`: the process threw in its first step, or refused to start
  */
 export async function startNode(options: NodeOptions): Promise<HostedNode> {
-  checkOptions(options, rules, badLimit)
+  checkOptions(options, nodeOptionRules, badLimit)
   const secret = secretKey(options.secret)
   const { host = '127.0.0.1', tls } = options
   // Bad certificates must be refused before the directory is locked.
@@ -246,7 +151,7 @@ class HostNode implements HostedNode {
   readonly #server: LinkServer
   #log: WriteAheadLog | undefined
   #current: Incarnation | undefined
-  readonly #stall = new Stall()
+  readonly #stall: Stall
   #refusedLinks = 0
   /** The process's graceful shutdown, shared by all calls of `stop`. */
   #shutdown: Promise<void> | undefined
@@ -271,8 +176,10 @@ class HostNode implements HostedNode {
     })
     this.#tracer = new Tracer(options.id, options.onEvent)
     const bootId = randomUUID()
+    this.#stall = new Stall(options.emulation?.syncMs)
     this.#router = new Router({
       id: options.id,
+      emulation: options.emulation,
       bootId,
       cluster: options.cluster,
       secret,

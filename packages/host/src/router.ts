@@ -1,9 +1,16 @@
 import type { KeyObject } from 'node:crypto'
-import { type DropReason, dropReasons, type Message, type NodeId } from '@lockstep/process'
+import {
+  type DropReason,
+  dropReasons,
+  type Message,
+  type Milliseconds,
+  type NodeId,
+} from '@lockstep/process'
 import type { Attachment } from './attachment.ts'
 import type { BundleCache } from './bundle-cache.ts'
 import { type Codec, codecOf, plain } from './codec.ts'
 import { Draws } from './draws.ts'
+import type { EmulatedLink, Emulation } from './emulation.ts'
 import type { Connection } from './links/connection.ts'
 import { Link, type LinkLimits } from './links/link.ts'
 import { type LinkFault, LinkFaults } from './links/link-faults.ts'
@@ -33,6 +40,7 @@ export interface RouterOptions {
   readonly bundles: BundleCache
   /** Encodes the messages of this node. */
   readonly codec: Codec
+  readonly emulation?: Emulation | undefined
   /** A message arrived for the process of this node. */
   deliver(from: NodeId, number: number, message: Message): void
   /** The connection from a peer closed. */
@@ -266,7 +274,8 @@ export class Router {
     this.#inbound.delete(peer)
     if (this.#isClosed || !this.#links.has(peer) || this.#faults.incoming(peer)?.cut === true)
       return
-    this.#options.hungUp(peer)
+    // The hang-up must not overtake the peer's last messages.
+    this.#after(this.#options.emulation?.link(peer).delayMs ?? 0, () => this.#options.hungUp(peer))
   }
 
   close(): void {
@@ -321,8 +330,14 @@ export class Router {
     const link = this.#links.get(to)
     if (link !== undefined) return link.send(number, message)
     const client = this.#clients.get(to)
-    if (client !== undefined) return client.outbox.push(number, message)
-    this.#recordDrop(this.#options.id, to, message, number, 'unknown-peer')
+    const { id, emulation } = this.#options
+    if (client === undefined) return this.#recordDrop(id, to, message, number, 'unknown-peer')
+    // A client has no router, so this node emulates both directions. An attached one is not across the network.
+    if (emulation === undefined || client.address === undefined)
+      return client.outbox.push(number, message)
+    this.#emulate(emulation.link(to), id, to, number, message, () =>
+      client.outbox.push(number, message),
+    )
   }
 
   /** Queues a message to this node itself, so that no step begins within another one. */
@@ -342,23 +357,42 @@ export class Router {
       refuse('malformed', messages)
       return 0
     }
-    const { id } = this.#options
+    const { id, emulation } = this.#options
     const isPeer = this.#links.has(from)
     const isKnown = isPeer || this.#clients.has(from)
-    const fault = this.#faults.incoming(from)
     for (const [number, message] of messages) {
       if (isPeer) this.#options.bundles.unwrap(message, codec)
       if (!isKnown) this.#recordDrop(from, id, message, number, 'unknown-peer')
-      else if (fault === undefined) this.#deliver(from, number, message)
+      else if (emulation === undefined) this.#receive(from, isPeer, number, message)
       else {
-        // Between nodes, the sender already applies delay and loss.
-        const here = isPeer ? { ...fault, slowMs: 0, lossShare: 0 } : fault
-        this.#applyFault(here, from, id, number, message, () =>
-          this.#deliver(from, number, message),
+        // At the receiver, because a message on the wire outlives its sender's crash.
+        this.#emulate(emulation.link(from), from, id, number, message, () =>
+          this.#receive(from, isPeer, number, message),
         )
       }
     }
     return messages.length
+  }
+
+  #receive(from: NodeId, isPeer: boolean, number: number, message: Message): void {
+    const fault = this.#faults.incoming(from)
+    if (fault === undefined) return this.#deliver(from, number, message)
+    // Between nodes, the sender already applies delay and loss.
+    const here = isPeer ? { ...fault, slowMs: 0, lossShare: 0 } : fault
+    this.#applyFault(here, from, this.#options.id, number, message, () =>
+      this.#deliver(from, number, message),
+    )
+  }
+
+  #emulate(
+    { delayMs, lossShare }: EmulatedLink,
+    from: NodeId,
+    to: NodeId,
+    number: number,
+    message: Message,
+    onward: () => void,
+  ): void {
+    this.#applyFault({ cut: false, slowMs: delayMs, lossShare }, from, to, number, message, onward)
   }
 
   #applyFault(
@@ -372,10 +406,14 @@ export class Router {
     if (fault.cut) return this.#recordDrop(from, to, message, number, 'cut')
     if (fault.lossShare > 0 && this.#lossDraws.next(`${from}>${to}`) < fault.lossShare)
       return this.#recordDrop(from, to, message, number, 'loss')
-    if (fault.slowMs <= 0) return onward()
+    this.#after(fault.slowMs, onward)
+  }
+
+  #after(ms: Milliseconds, onward: () => void): void {
+    if (ms <= 0) return onward()
     setTimeout(() => {
       if (!this.#isClosed) onward()
-    }, fault.slowMs).unref()
+    }, ms).unref()
   }
 
   #deliver(from: NodeId, number: number, message: Message): void {

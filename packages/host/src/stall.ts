@@ -2,12 +2,22 @@ import type { Milliseconds } from '@lockstep/process'
 
 /** Injects latency into every disk sync. A wait ends early when the delay changes. */
 export class Stall {
+  readonly #alwaysMs: Milliseconds
   #byMs: Milliseconds = 0
   #timer: NodeJS.Timeout | undefined
   #done: () => void = () => undefined
 
+  /** `alwaysMs` is the latency of an emulated disk, which is no fault. */
+  constructor(alwaysMs: Milliseconds = 0) {
+    this.#alwaysMs = alwaysMs
+  }
+
   get byMs(): Milliseconds {
     return this.#byMs
+  }
+
+  get isSlow(): boolean {
+    return this.#alwaysMs + this.#byMs > 0
   }
 
   set(byMs: Milliseconds): void {
@@ -20,8 +30,9 @@ export class Stall {
   wait(): Promise<void> {
     return new Promise((resolve) => {
       this.#done = resolve
-      if (this.#byMs === 0) resolve()
-      else this.#timer = setTimeout(resolve, this.#byMs)
+      const ms = this.#alwaysMs + this.#byMs
+      if (ms === 0) resolve()
+      else this.#timer = setTimeout(resolve, ms)
     })
   }
 }

@@ -278,7 +278,7 @@ export class WriteAheadLog {
   async #run(): Promise<void> {
     try {
       const { stall } = this.#options
-      if (stall !== undefined && stall.byMs > 0) await stall.wait()
+      if (stall?.isSlow === true) await stall.wait()
       if (this.#isClosed) return
       await this.#writePendingMarker()
       const count = await this.#writeGroup()
