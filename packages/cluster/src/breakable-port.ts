@@ -46,6 +46,7 @@ export class BreakablePort implements Port {
   }
 
   call(to: NodeId, request: Message, timeout: Milliseconds): Promise<Reply | undefined> {
+    if (this.#isEnded) return new Promise<never>(() => {})
     return this.#unlessPaused(this.#port.call(to, request, timeout / this.#rate))
   }
 
@@ -78,7 +79,7 @@ export class BreakablePort implements Port {
     this.#rate = rate
   }
 
-  /** Simulates a crash: pending calls and sleeps never resolve. */
+  /** Simulates a crash: pending calls and sleeps never resolve, and nothing more is sent. */
   end(): void {
     this.#isEnded = true
     this.resume()

@@ -5,12 +5,14 @@ import {
   type NodeId,
   type Port,
   type Recorder,
+  type WordedFact,
   worded,
 } from '@lockstep/process'
 import { checkOptions, option } from '@lockstep/process/async'
 import { refusal } from '@lockstep/process/internal'
-import type { Lab, PlannedOperation, ResolvedScenario, Views } from '@lockstep/sim'
+import type { ClientSeat, Lab, PlannedOperation, ResolvedScenario, Views } from '@lockstep/sim'
 import { BreakablePort } from './breakable-port.ts'
+import { type Dilation, dilatedPort } from './emulation.ts'
 import { serversOf } from './live-scenario.ts'
 import { type Exchange, watchedPort } from './watched-port.ts'
 
@@ -42,16 +44,19 @@ export interface ClusterClientOptions {
   readonly secret?: string | undefined
   /** Called with every message that this client sends or receives. */
   readonly onExchange?: (exchange: Exchange) => void
+  /** For the playground's live runs. @internal */
+  readonly dilation?: Dilation | undefined
 }
 
-/** A list of operations submitted to the client, with its progress. */
+/** What one incarnation of a client is to do. Its list may grow whenever an operation ends. */
+type Work = Pick<ClientSeat<object, unknown, unknown>, 'operations' | 'record'>
+
+/** Work that was submitted to the client, with its progress. */
 interface Task {
-  readonly operations: readonly PlannedOperation<unknown>[]
-  readonly record: Recorder
-  readonly pending: Set<number>
-  /** How many operations have begun. */
-  begun: number
+  readonly plan: () => Work
   readonly done: (result: Promise<void>) => void
+  /** Ends its running code, and records the pending operations as indeterminate. */
+  abandon?: (fact: WordedFact) => void
 }
 
 /**
@@ -78,8 +83,9 @@ export class ClusterClient {
       nodes: option.required(option.any),
       secret: option.text,
       onExchange: option.callback,
+      dilation: option.any,
     })
-    const { lab, scenario, id, cluster, nodes, secret, onExchange } = options
+    const { lab, scenario, id, cluster, nodes, secret, onExchange, dilation } = options
     const { shapes } = lab
     this.#options = options
     this.#nodes = nodes
@@ -91,10 +97,8 @@ export class ClusterClient {
       ...(secret === undefined ? {} : { secret }),
     })
     const isLinked = (node: NodeId): boolean => Object.hasOwn(this.#nodes, node)
-    this.#basePort =
-      onExchange === undefined
-        ? this.#connection
-        : watchedPort(this.#connection, isLinked, onExchange)
+    const port = dilation === undefined ? this.#connection : dilatedPort(this.#connection, dilation)
+    this.#basePort = onExchange === undefined ? port : watchedPort(port, isLinked, onExchange)
     this.#port = new BreakablePort(this.#basePort)
     const servers = serversOf(lab, scenario)
     this.#services = servers.flatMap(({ is, id: server }) => (is === 'service' ? [server] : []))
@@ -117,9 +121,39 @@ export class ClusterClient {
 
   /** Runs and records operations sequentially. Each waits for its scheduled time, relative to now. */
   run(operations: readonly PlannedOperation<unknown>[], record: Recorder): Promise<void> {
+    let begun = 0
+    const counting = {
+      invoke: (op: unknown) => {
+        begun++
+        return record.invoke(op)
+      },
+      ok: record.ok.bind(record),
+      fail: record.fail.bind(record),
+      info: record.info.bind(record),
+    }
+    return this.work(() => {
+      const first = begun === 0 ? 0 : (operations[begun]?.[0] ?? 0)
+      const left = operations.slice(begun).map(([at, op]) => [at - first, op] as const)
+      return { operations: left, record: counting }
+    })
+  }
+
+  /**
+   * Runs the lab's client code on what `plan` returns, now and after each restart. `signal` abandons that code at
+   * once, so that it sends and records nothing more.
+   *
+   * @internal
+   */
+  work(plan: () => Work, signal?: AbortSignal): Promise<void> {
     return new Promise((done) => {
-      const task = { operations, record, pending: new Set<number>(), begun: 0, done }
+      const task: Task = { plan, done }
       this.#tasks.add(task)
+      const onAbort = (): void => {
+        this.#tasks.delete(task)
+        task.abandon?.(worded('client.ended', 'the client ended without an answer'))
+        done()
+      }
+      signal?.addEventListener('abort', onAbort, { once: true })
       if (!this.#isDown) this.#begin(task)
     })
   }
@@ -196,10 +230,7 @@ export class ClusterClient {
     this.#isDown = true
     this.#port.end()
     const fact = worded('client.crashed', 'the client crashed')
-    for (const { pending, record } of this.#tasks) {
-      for (const id of pending) record.info(id, fact.text, fact)
-      pending.clear()
-    }
+    for (const task of [...this.#tasks]) task.abandon?.(fact)
   }
 
   /** Starts a new incarnation, which runs the operations that had not begun. */
@@ -211,17 +242,14 @@ export class ClusterClient {
 
   #begin(task: Task): void {
     const { lab, scenario } = this.#options
-    const [first] = task.operations[task.begun] ?? [0]
-    const operations = task.operations
-      .slice(task.begun)
-      .map(([at, op]) => [task.begun === 0 ? at : at - first, op] as const)
-    const ended = lab.client({
-      scenario,
-      port: this.#port,
-      nodes: this.nodes,
-      operations,
-      record: recordOf(task),
-    })
+    const { operations, record } = task.plan()
+    const port = new BreakablePort(this.#port)
+    const recorder = abandonable(record)
+    task.abandon = (fact) => {
+      port.end()
+      recorder.abandon(fact)
+    }
+    const ended = lab.client({ scenario, port, nodes: this.nodes, operations, record: recorder })
     // After a crash this promise stays pending, and the next incarnation creates its own.
     const onSettled = (): void => {
       this.#tasks.delete(task)
@@ -231,17 +259,18 @@ export class ClusterClient {
   }
 }
 
-/** Wraps a task's recorder to track which operations have begun and which are pending. */
-function recordOf(task: Task): Recorder {
-  const { record, pending } = task
+/** Wraps a recorder. `abandon` ends the pending operations as indeterminate, and nothing is recorded afterwards. */
+function abandonable(record: Recorder): Recorder & { abandon(fact: WordedFact): void } {
+  const pending = new Set<number>()
+  let isAbandoned = false
   const end = (type: 'ok' | 'fail' | 'info', id: number, result: unknown, fact?: Fact): void => {
-    pending.delete(id)
+    if (!pending.delete(id)) return
     if (type === 'ok') record.ok(id, result)
     else record[type](id, String(result), fact)
   }
   return {
     invoke: (op) => {
-      task.begun++
+      if (isAbandoned) return 0
       const id = record.invoke(op)
       pending.add(id)
       return id
@@ -249,5 +278,9 @@ function recordOf(task: Task): Recorder {
     ok: (id, value) => end('ok', id, value),
     fail: (id, why, fact) => end('fail', id, why, fact),
     info: (id, why, fact) => end('info', id, why, fact),
+    abandon: (fact) => {
+      isAbandoned = true
+      for (const id of [...pending]) end('info', id, fact.text, fact)
+    },
   }
 }

@@ -1,4 +1,3 @@
-// Over 450 lines: every supervisor command updates the same node table.
 /**
  * Supervises a cluster of local OS processes. It starts the nodes, distributes their addresses, injects and
  * heals faults, and detects unexpected exits.
@@ -7,83 +6,20 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Control, connectControl, type NodeFault } from '@lockstep/host'
 import { type Fault, type NodeId, unreachable } from '@lockstep/process'
-import { checkOptions, guarded, option, type OptionRules, Semaphore } from '@lockstep/process/async'
+import { checkOptions, guarded, Semaphore } from '@lockstep/process/async'
 import { refusal } from '@lockstep/process/internal'
-import type { Lab, ResolvedScenario } from '@lockstep/sim'
+import type { ResolvedScenario } from '@lockstep/sim'
 import { Bootstrap } from './bootstrap.ts'
+import { type Change, type ClusterOptions, clusterOptionRules } from './cluster-options.ts'
 import { faultText } from './fault-text.ts'
 import { removeClusterFile, writeClusterFile } from './cluster-file.ts'
 import { Gateways, type GatewayStatus } from './gateways.ts'
 import { ReconnectingControl } from './reconnecting-control.ts'
 import { logFileOf } from './log/log-file.ts'
-import { type LogLevel, logLevels } from './log/log-line.ts'
 import { liveScenario, serversOf } from './live-scenario.ts'
-import {
-  type Ended,
-  hasSignals,
-  type NodeProcess,
-  type NodeProgram,
-  startNodeProcess,
-} from './node-process.ts'
+import { type Ended, hasSignals, type NodeProcess, startNodeProcess } from './node-process.ts'
 import { isNodeName, readRoster, type Roster, writeRoster } from './roster.ts'
 import { pinStoredSettings } from './stored-settings.ts'
-import type { Secret } from './secret.ts'
-
-/** Options of `Cluster.start`. */
-export interface ClusterOptions {
-  /** The program that runs one node. */
-  readonly program: NodeProgram
-  readonly lab: Lab
-  /** The cluster name. Nodes, clients and observers that give another name are rejected. */
-  readonly cluster: string
-  /** The number of initial members. After a membership change, the list stored in `directory` takes precedence. */
-  readonly nodes: number
-  /** Contains each node's data directory. The data is reused on the next start. */
-  readonly directory: string
-  readonly flaws?: readonly string[]
-  /** Settings of the lab, by name. */
-  readonly settings?: Readonly<Record<string, unknown>>
-  /** The shared secret that authenticates connections; none by default. */
-  readonly secret?: Secret | undefined
-  /** Whether each node serves metrics; `false` by default. */
-  readonly metrics?: boolean
-  /**
-   * Lets each node serve external clients on loopback, on consecutive ports from this one; 0 picks free
-   * ports. These clients need no secret. `program` must pass a gateway to `runNode`. Disabled by default.
-   */
-  readonly gatewayPort?: number | undefined
-  /** The nodes' minimum log level; `info` by default. */
-  readonly logLevel?: LogLevel
-  /** Aborts the startup, and immediately stops the nodes that have started. */
-  readonly signal?: AbortSignal
-  /** Called when the state of a node's process changes. */
-  readonly onChange?: (change: Change) => void
-}
-
-const rules: OptionRules<ClusterOptions> = {
-  program: option.required(option.any),
-  lab: option.required(option.having('processes')),
-  cluster: option.required(option.text),
-  nodes: option.required(option.count({ min: 0 })),
-  directory: option.required(option.text),
-  flaws: option.any,
-  settings: option.any,
-  secret: option.any,
-  metrics: option.flag,
-  gatewayPort: option.count({ min: 0, max: 65_000 }),
-  logLevel: option.oneOf(...logLevels),
-  signal: option.having('addEventListener'),
-  onChange: option.callback,
-}
-
-/** A state change of a node's process. */
-export type Change =
-  | { readonly type: 'up'; readonly id: NodeId; readonly control: Control }
-  | { readonly type: 'paused' | 'resumed'; readonly id: NodeId }
-  /** The node no longer belongs to the cluster. */
-  | { readonly type: 'removed'; readonly id: NodeId }
-  /** `asked` means requested: it is false if the supervisor did not cause the exit. */
-  | { readonly type: 'down'; readonly id: NodeId; readonly asked: boolean; readonly ended: Ended }
 
 type ProcessState = 'starting' | 'up' | 'paused' | 'down'
 
@@ -107,6 +43,8 @@ interface SupervisedNode {
   isStopping: boolean
   /** Whether the node joined after the bootstrap. */
   readonly joins: boolean
+  /** The faults that came while it was paused. */
+  missed: NodeFault[]
 }
 
 /** A cluster whose nodes are OS processes of this machine. */
@@ -136,7 +74,7 @@ export class Cluster {
 
   /** Starts all nodes, and resolves when they know each other. If one fails, the others are stopped. */
   static async start(options: ClusterOptions): Promise<Cluster> {
-    checkOptions(options, rules)
+    checkOptions(options, clusterOptionRules)
     const cluster = new Cluster(options, await readRoster(options.directory))
     await pinStoredSettings(options.directory, options.lab, cluster.scenario.config)
     const started = await Promise.allSettled(cluster.nodes.map((id) => cluster.#start(id)))
@@ -340,6 +278,7 @@ export class Cluster {
     if (node.state !== 'paused') throw refusal('cluster.not-paused', '{id} is not paused.', { id })
     node.state = 'up'
     node.running?.signal('SIGCONT')
+    for (const fault of node.missed.splice(0)) node.control?.fault(fault).catch(() => {})
     this.#onChange({ type: 'resumed', id })
   }
 
@@ -359,7 +298,10 @@ export class Cluster {
   }
 
   async #broadcast(fault: NodeFault): Promise<void> {
-    await Promise.all(this.nodes.map(async (id) => this.control(id)?.fault(fault)))
+    const ids = this.nodes.filter((id) => !('to' in fault) || id === fault.from || id === fault.to)
+    for (const node of ids.map((id) => this.#node(id)))
+      if (node.state === 'paused') node.missed.push(fault)
+    await Promise.all(ids.map(async (id) => this.control(id)?.fault(fault)))
   }
 
   async #heal(): Promise<void> {
@@ -374,7 +316,7 @@ export class Cluster {
   async #start(id: NodeId): Promise<void> {
     const node = this.#node(id)
     const { program, cluster, secret, flaws, settings, signal } = this.#options
-    const { metrics = false, logLevel } = this.#options
+    const { metrics = false, logLevel, emulation } = this.#options
     node.state = 'starting'
     node.isStopping = false
     try {
@@ -390,6 +332,7 @@ export class Cluster {
         settings,
         metricsPort: metrics ? 0 : undefined,
         logLevel,
+        emulation,
         gateway: this.#gateways?.addressOf(id),
       }
       const started = await startNodeProcess(program, options, signal)
@@ -406,13 +349,14 @@ export class Cluster {
     }
     node.state = 'up'
     this.#onChange({ type: 'up', id, control: node.control })
-    for (const fault of this.#faults) await node.control.fault(fault)
+    await Promise.all(this.#faults.map(async (fault) => node.control?.fault(fault)))
   }
 
   #onEnded(id: NodeId, node: SupervisedNode, ended: Ended): void {
     const { control, isStopping } = node
     node.state = 'down'
     node.running = undefined
+    node.missed = []
     node.control = undefined
     void control?.close()
     this.#gateways?.onExited(id)
@@ -478,7 +422,14 @@ function initialRosterOf(options: ClusterOptions): Roster {
 }
 
 function stoppedNode(joins: boolean): SupervisedNode {
-  return { state: 'down', running: undefined, control: undefined, isStopping: false, joins }
+  return {
+    state: 'down',
+    running: undefined,
+    control: undefined,
+    isStopping: false,
+    joins,
+    missed: [],
+  }
 }
 
 /** The nodes that a fault names and that must exist. Link endpoints are exempt: they may be clients. */

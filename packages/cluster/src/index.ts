@@ -6,12 +6,8 @@ export {
   type Outcome,
   outcomeText,
 } from './client.ts'
-export {
-  type Change,
-  Cluster,
-  type ClusterOptions,
-  type NodeStatus,
-} from './cluster.ts'
+export { Cluster, type NodeStatus } from './cluster.ts'
+export type { Change, ClusterOptions } from './cluster-options.ts'
 export { type ClusterFile, isRunning, readClusterFile } from './cluster-file.ts'
 export { faultText } from './fault-text.ts'
 export type { GatewayStatus } from './gateways.ts'

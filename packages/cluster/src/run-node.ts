@@ -12,6 +12,7 @@ import {
 } from '@lockstep/process/async'
 import type { Lab } from '@lockstep/sim'
 import { buildOf } from './bootstrap.ts'
+import { dilatedContext, emulationOf } from './emulation.ts'
 import { liveScenario } from './live-scenario.ts'
 import { LogFile, logFileOf } from './log/log-file.ts'
 import { logLevels } from './log/log-line.ts'
@@ -69,6 +70,7 @@ const rules: OptionRules<LiveNodeOptions> = {
   logLevel: option.oneOf(...logLevels),
   silenceMs: option.any,
   gateway: addressRule,
+  emulation: option.any,
 }
 
 /**
@@ -263,7 +265,7 @@ async function start(
   options: LiveNodeOptions,
   { onEvent, onSync }: Listeners,
 ): Promise<StartedNode> {
-  const { id, cluster, directory, peers = {}, secretFile, silenceMs } = options
+  const { id, cluster, directory, peers = {}, secretFile, silenceMs, emulation } = options
   const { nodes, flaws = [], settings = {}, listen = { host: '127.0.0.1', port: 0 } } = options
   const { shapes } = lab
   const secret = await readSecret(secretFile)
@@ -279,7 +281,9 @@ async function start(
       directory: resolve(directory),
       ...listen,
       peers,
-      build: (context) => (built = build(context)),
+      build: (context) =>
+        (built = build(emulation ? dilatedContext(context, emulation.dilation) : context)),
+      emulation: emulation && emulationOf(id, emulation),
       ...(shapes === undefined ? {} : { shapes }),
       ...(silenceMs === undefined ? {} : { silenceMs }),
       onEvent,

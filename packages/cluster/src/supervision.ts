@@ -2,6 +2,7 @@
 import type { TlsOptions } from '@lockstep/host'
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import * as v from 'valibot'
+import type { ClusterEmulation } from './emulation.ts'
 import { type LogLevel, logLevels } from './log/log-line.ts'
 import type { OutsideReport } from './outside-clients.ts'
 
@@ -60,7 +61,27 @@ export interface LiveNodeOptions {
   readonly silenceMs?: Milliseconds | undefined
   /** Where the node serves external clients, which need no secret. Disabled by default. */
   readonly gateway?: GatewayAddress | undefined
+  /** For the playground's live runs. @internal */
+  readonly emulation?: ClusterEmulation | undefined
 }
+
+const emulation = v.strictObject({
+  dilation: v.strictObject({ factor: v.number(), originMs: v.number() }),
+  delayMs: v.number(),
+  extraDelayMs: v.number(),
+  loss: v.number(),
+  syncMs: v.number(),
+  sites: v.exactOptional(v.record(v.string(), v.array(v.string()))),
+  links: v.exactOptional(
+    v.array(
+      v.strictObject({
+        between: v.strictTuple([v.string(), v.string()]),
+        delayMs: v.number(),
+        loss: v.exactOptional(v.number()),
+      }),
+    ),
+  ),
+})
 
 const nodeOptions = v.strictObject({
   id: v.string(),
@@ -81,6 +102,7 @@ const nodeOptions = v.strictObject({
   gateway: v.optional(
     v.strictObject({ host: v.string(), port: v.number(), mayMove: v.optional(v.boolean()) }),
   ),
+  emulation: v.optional(emulation),
 })
 
 /** Encodes a node's options as its last command-line argument, so that `ps` shows which node a process is. */

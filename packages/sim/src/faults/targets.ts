@@ -35,15 +35,24 @@ export class Targets {
 
   /** The fault with each role replaced by the participant that has it now, if one has. */
   resolved<Given extends Fault>(fault: Given): Given {
-    const roles = namesIn(fault).filter(isRole)
-    if (roles.length === 0) return fault
-    const holders = roles.flatMap((role) => this.one(role) ?? [])
-    // In a partition, a participant's role decides over its name.
-    const groups =
-      fault.do === 'partition' &&
-      fault.groups.map((ids) => ids.filter((id) => !holders.includes(id)))
-    return withNames({ ...fault, ...(groups && { groups }) }, (name) => this.one(name) ?? name)
+    return withHolders(fault, this.#roleOf)
   }
+}
+
+/** The fault with each role replaced by its holder, if it has one. */
+export function withHolders<Given extends Fault>(
+  fault: Given,
+  holderOf: (role: string) => NodeId | undefined,
+): Given {
+  const roles = namesIn(fault).filter(isRole)
+  if (roles.length === 0) return fault
+  const holders = roles.flatMap((role) => holderOf(role.slice(1)) ?? [])
+  // In a partition, a participant's role decides over its name.
+  const groups =
+    fault.do === 'partition' && fault.groups.map((ids) => ids.filter((id) => !holders.includes(id)))
+  return withNames({ ...fault, ...(groups && { groups }) }, (name) =>
+    isRole(name) ? (holderOf(name.slice(1)) ?? name) : name,
+  )
 }
 
 export function isRole(name: string): boolean {

@@ -54,6 +54,11 @@ export interface LiveSupport<Config, Op> {
   ): Config
   /** Why the cluster does not serve and what helps, if the views of its running nodes show that. */
   whyUnavailable?(views: ReadonlyMap<NodeId, unknown>): string | undefined
+  /**
+   * Adapts a generated operation for the playground's background client, which must leave the stock and the verdict
+   * to the people. `undefined` leaves it out.
+   */
+  background?(op: Op, config: Config): Op | undefined
   /** How nodes join and leave. Without it the nodes are fixed from the start. */
   readonly membership?: {
     /** The name of the next node to join; `undefined` if the cluster is full. */
