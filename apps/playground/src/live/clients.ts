@@ -1,4 +1,5 @@
 import { type Cluster, ClusterClient, LiveHistory, type Outcome } from '@lockstep/cluster'
+import type { Dilation } from '@lockstep/cluster/internal'
 import { CommandQueue } from '@lockstep/patterns/behavioral/command-queue'
 import type { HistoryEvent, NodeId, Recorder } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
@@ -18,6 +19,7 @@ export interface ClusterAccess {
 export interface LiveClientsOptions extends ClusterAccess {
   readonly lab: Lab
   readonly scenario: ResolvedScenario
+  readonly dilation?: Dilation | undefined
   readonly feed: LiveFeed
   /** Called when a client is used for the first time. */
   readonly onJoin: (id: NodeId) => void
@@ -58,6 +60,11 @@ export class LiveClients {
     return this.#invoked >= operationsMax
   }
 
+  /** The clients that have been used. */
+  get ids(): readonly NodeId[] {
+    return [...this.#members.keys()]
+  }
+
   /** The client of that name, if it has been used. */
   find(id: NodeId): ClusterClient | undefined {
     return this.#members.get(id)?.client
@@ -77,6 +84,11 @@ export class LiveClients {
     }
     const { client, record, operations } = this.#member(id)
     return operations.run(() => client.operate(op, record))
+  }
+
+  /** Lets `idle` wait for an operation that was begun without `operate`. */
+  addInFlight(id: NodeId, ended: Promise<void>): void {
+    void this.#member(id).operations.run(() => ended)
   }
 
   /** Resolves when the operations that were given to `operate` have ended. Those of a paused client do not. */
@@ -110,7 +122,7 @@ export class LiveClients {
   #member(id: NodeId): Member {
     const known = this.#members.get(id)
     if (known !== undefined) return known
-    const { lab, scenario, cluster, name, secret, feed, onJoin } = this.#options
+    const { lab, scenario, cluster, name, secret, dilation, feed, onJoin } = this.#options
     const client = new ClusterClient({
       lab,
       scenario,
@@ -118,6 +130,7 @@ export class LiveClients {
       id,
       nodes: cluster.urls,
       secret,
+      dilation,
       onExchange: (exchange) => feed.exchange(id, exchange),
     })
     const member = { client, record: this.history.recorder(id), operations: new CommandQueue() }

@@ -1,56 +1,131 @@
-import { serversOf } from '@lockstep/cluster'
-import type { NodeId } from '@lockstep/process'
+import type { Milliseconds, NodeId, Recorder } from '@lockstep/process'
+import { type Client, personId, type ResolvedScenario } from '@lockstep/sim'
+import { finalReadTimes } from '@lockstep/sim/internal'
+import type { LiveMembers } from './members.ts'
 import type { LivePlan } from './plan.ts'
+import type { AdjustmentList } from './scenario/adjustment-list.ts'
+import { Agenda } from './scenario/agenda.ts'
+import { backgroundClient, clientsOf } from './scenario/casting.ts'
+import { awaitFirstRoles } from './scenario/first-roles.ts'
+import { ScenarioSpeech } from './scenario/speech.ts'
+import { TimedFaults } from './scenario/timed-faults.ts'
+import { WorkingClient } from './scenario/working-client.ts'
 import type { LiveWorld } from './world.ts'
 
-/** The client that puts a light background load on a live cluster, to have something to show and check. */
-const loadId: NodeId = 'c1'
+const pollMs: Milliseconds = 20
+/** Final reads that follow the scenario at once see what it has left, before the background client overwrites that. */
+const backgroundAfterMs: Milliseconds = 2_000
 
-/** About an hour of work, at a pace that people can follow. */
-const work = { clients: 1, operations: 8_000, thinkMs: 400, timeoutMs: 5_000 }
+export interface LiveDriverOptions {
+  readonly plan: LivePlan
+  readonly members: LiveMembers | undefined
+  readonly adjustments: AdjustmentList
+  /** Called once, when a scenario's final reads would begin and its script has ended. A plain cluster never calls it. */
+  readonly onPlayed?: () => void
+}
 
-/** Does to a live cluster what its plan says. */
+/** Does to a live cluster what its plan says, and then keeps it busy. */
 export class LiveDriver {
   readonly #world: LiveWorld
-  readonly #plan: LivePlan
-  #timer: NodeJS.Timeout | undefined
-  #script: readonly (readonly [number, number, unknown])[] = []
-  #next = 0
-  #isRunning = false
+  readonly #options: LiveDriverOptions
+  readonly #agenda: Agenda
+  readonly #clients: WorkingClient[] = []
+  /** How many names each client has had in the history. */
+  readonly #sessions = new Map<NodeId, number>([[personId, 1]])
+  /** Present between `start` and `stop`. */
+  #running: AbortController | undefined
+  #hasBegun = false
 
-  constructor(world: LiveWorld, plan: LivePlan) {
+  constructor(world: LiveWorld, options: LiveDriverOptions) {
     this.#world = world
-    this.#plan = plan
+    this.#options = options
+    this.#agenda = new Agenda(options.plan.factor)
   }
 
   /** Starts the work, or goes on with it after `stop`. */
   start(): void {
-    if (this.#isRunning) return
-    this.#isRunning = true
-    const { lab } = this.#world
-    const { scenario } = this.#plan
-    const nodes = serversOf(lab, scenario).flatMap(({ is, id }) => (is === 'node' ? [id] : []))
-    if (this.#script.length === 0)
-      this.#script = lab.generate(
-        { ...lab.knobs, ...work },
-        nodes,
-        () => Math.random(),
-        scenario.config,
-      ).script
-    this.#step()
+    if (this.#running !== undefined) return
+    this.#running = new AbortController()
+    const { played } = this.#options.plan
+    if (this.#hasBegun) this.#resume()
+    else if (played !== undefined) void this.#begin(played, this.#running.signal)
+    else {
+      this.#add(backgroundClient(this.#world.lab, this.#options.plan))
+      this.#resume()
+    }
   }
 
   /** Begins no further operation or fault. Operations in flight go on: see `LiveClients.idle`. */
   stop(): void {
-    this.#isRunning = false
-    clearTimeout(this.#timer)
+    this.#running?.abort()
+    this.#running = undefined
+    this.#agenda.pause()
+    for (const client of this.#clients) client.stop()
   }
 
-  #step(): void {
-    const op = this.#script[this.#next++]?.[2]
-    if (op === undefined) return
-    void this.#world.clients.operate(loadId, op).then(() => {
-      if (this.#isRunning) this.#timer = setTimeout(() => this.#step(), work.thinkMs)
+  #resume(): void {
+    this.#hasBegun = true
+    this.#agenda.resume()
+    for (const client of this.#clients) client.start()
+  }
+
+  async #begin(played: ResolvedScenario, signal: AbortSignal): Promise<void> {
+    const world = this.#world
+    const { plan, members, adjustments } = this.#options
+    const clients = clientsOf(world.lab, played)
+    // They connect while the cluster elects, so that their first operations are on time.
+    for (const { id } of clients) world.clients.get(id)
+    const differences = await awaitFirstRoles(world, played, members, signal)
+    if (signal.aborted) return
+    adjustments.add(...differences)
+    const speech = new ScenarioSpeech(world.lab, played)
+    const faults = new TimedFaults({
+      world,
+      played,
+      members,
+      speech,
+      factor: plan.factor,
+      agenda: this.#agenda,
+      onAdjustment: (adjustment) => adjustments.add(adjustment),
     })
+    faults.plan()
+    for (const client of clients) this.#add(client)
+    this.#resume()
+    await this.#untilPlayed(played, faults)
+    world.feed.note(speech.note({ say: 'scenario-played' }))
+    this.#options.onPlayed?.()
+    if (played.load !== undefined) return
+    await this.#agenda.sleep(backgroundAfterMs / plan.factor)
+    this.#add(backgroundClient(world.lab, plan)).start()
+  }
+
+  /** A client that is down or paused never ends its script, so the wait is bounded. */
+  async #untilPlayed(played: ResolvedScenario, faults: TimedFaults): Promise<void> {
+    const agenda = this.#agenda
+    const times = [...played.work.script.map(([, atMs]) => atMs), ...played.hand.map(([at]) => at)]
+    const endMs = times.reduce((a, b) => Math.max(a, b), Math.max(...finalReadTimes(played)))
+    await agenda.sleep(endMs - agenda.now())
+    const isBusy = (): boolean => faults.isBusy || this.#clients.some(({ isPending }) => isPending)
+    while (isBusy() && agenda.now() < endMs + 2 * played.work.timeoutMs) await agenda.sleep(pollMs)
+  }
+
+  #add(client: Client): WorkingClient {
+    const { plan, adjustments } = this.#options
+    const working = new WorkingClient(client, {
+      clients: this.#world.clients,
+      agenda: this.#agenda,
+      timeoutMs: plan.scenario.work.timeoutMs,
+      newRecorder: (id) => this.#newRecorder(id),
+      onAdjustment: (adjustment) => adjustments.add(adjustment),
+    })
+    this.#clients.push(working)
+    return working
+  }
+
+  /** What a checker demands of one session does not hold across two, so each has its own name: c1, c1.s2. */
+  #newRecorder(id: NodeId): Recorder {
+    const count = (this.#sessions.get(id) ?? 0) + 1
+    this.#sessions.set(id, count)
+    return this.#world.clients.history.recorder(count === 1 ? id : `${id}.s${count}`)
   }
 }

@@ -85,17 +85,18 @@ export class LiveFeed {
   report(id: NodeId, events: readonly HostEvent[]): void {
     this.#trace.add(
       id,
-      events.map((event) => {
+      events.filter(isOfProcess).map((event) => {
         const re = event.kind === 'send' ? replyTo(event.data) : undefined
         return re === undefined ? event : { ...event, value: re }
       }),
     )
   }
 
-  /** Sends the rows from before an instant, in microseconds since 1970. */
-  flush(until: number): void {
-    this.#trace.flush(until, microseconds() - sendTimeoutMs * 1000)
+  /** Sends the rows from before an instant, in microseconds since 1970. Returns the instant that they reach. */
+  flush(until: number): number {
+    const flushed = this.#trace.flush(until, microseconds() - sendTimeoutMs * 1000)
     if (this.#rows.length > 0) this.send({ type: 'rows', rows: this.#rows.take() })
+    return flushed
   }
 
   #onRow(event: TraceEvent): void {
@@ -106,6 +107,11 @@ export class LiveFeed {
     this.#events.set(event.row, event)
     this.#events.delete(event.row - eventsMax)
   }
+}
+
+/** The rows of links come from `LiveLinks`. */
+function isOfProcess({ kind }: HostEvent): boolean {
+  return kind !== 'cut' && kind !== 'mend' && kind !== 'slow' && kind !== 'lose'
 }
 
 function replyTo(data: unknown): number | undefined {

@@ -1,9 +1,20 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Cluster, NodeStatus } from '@lockstep/cluster'
 import type { NodeState } from '@lockstep/host'
 import type { NodeId } from '@lockstep/process'
 import type { Lab } from '@lockstep/sim'
-import type { Cluster } from '@lockstep/cluster'
 import type { NodeView, SummaryChange } from '../session/protocol.ts'
 import { SummaryTracker } from '../session/summary-tracker.ts'
+import { boundedView } from './bounded-view.ts'
+import { microseconds } from './clock.ts'
+
+/** The pause between two samples of a busy node. */
+const samplePauseMs = 20
+/** All viewers who look within this time get the same response. */
+const viewsFreshMs = 100
+/** A node that does not respond for so long is shown as it was last seen. */
+const lookTimeoutMs = 1_000
+const logRowsMax = 200
 
 interface NodeSample {
   /** Microseconds since 1970. */
@@ -18,74 +29,101 @@ export class LiveInspector {
   readonly #lab: Lab
   readonly #startedAt: number
   readonly #tracker: SummaryTracker
-  readonly #inFlight = new Set<NodeId>()
+  /** The nodes that have been active since their last sample was requested. */
+  readonly #stale = new Set<NodeId>()
+  readonly #sampling = new Set<NodeId>()
+  readonly #lastSeen = new Map<NodeId, NodeState>()
   #samples: NodeSample[] = []
+  #views: Promise<readonly NodeView[]> | undefined
+  #viewsExpireMs = 0
   #ended = false
 
   constructor(cluster: Cluster, lab: Lab, startedAt: number) {
     this.#cluster = cluster
     this.#lab = lab
     this.#startedAt = startedAt
-    this.#tracker = new SummaryTracker(lab.views)
+    this.#tracker = new SummaryTracker(lab.views, { isSampled: true })
     for (const id of cluster.nodes) this.changed(id)
   }
 
   /** Refreshes a node's state after activity, with at most one request in flight. */
   changed(id: NodeId): void {
-    if (this.#inFlight.has(id) || this.#ended) return
-    this.#inFlight.add(id)
-    void this.#sample(id).finally(() => this.#inFlight.delete(id))
+    this.#stale.add(id)
+    if (!this.#sampling.has(id)) void this.#sampleWhileStale(id)
   }
 
   end(): void {
     this.#ended = true
   }
 
-  /** The changes that were seen before an instant. They hold from `row` on. */
+  /** The changes that were seen before an instant. They hold after `row`, the last one before that instant. */
   take(until: number, row: number): readonly SummaryChange[] {
     const due = this.#samples.filter(({ at }) => at < until)
     this.#samples = this.#samples.filter(({ at }) => at >= until)
-    for (const { node, view } of due) this.#tracker.observe(node, view, row)
+    // Of several changes at one row, a page shows only the last.
+    const newest = new Map(due.map(({ node, view }) => [node, view]))
+    for (const [node, view] of newest) this.#tracker.observe(node, view, row)
     return this.#tracker.take(0)
   }
 
-  /** The full views of all nodes. */
-  async views(): Promise<readonly NodeView[]> {
-    return Promise.all(
-      this.#cluster.status().map(async ({ id, standing, incarnation }) => {
-        const state = await this.#fetchState(id)
-        const view = state?.view
-        return {
-          id,
-          state: standing === 'starting' ? ('down' as const) : standing,
-          incarnation: incarnation ?? 0,
-          clockOffsetMs: Math.round(state?.clockOffsetMs ?? 0),
-          timers: (state?.timers ?? []).map(({ name, armedAt, dueAt }) => ({
-            name,
-            armedAt: armedAt - this.#startedAt,
-            dueAt: dueAt - this.#startedAt,
-          })),
-          unsynced: state?.unsynced ?? 0,
-          log: view === undefined ? [] : (this.#lab.views.log?.(view) ?? []),
-          followers: view === undefined ? [] : (this.#lab.views.followers?.(view) ?? []),
-          view,
-        }
-      }),
+  /** The views of all nodes, with the newest part of whatever is long. */
+  views(): Promise<readonly NodeView[]> {
+    if (this.#views !== undefined && performance.now() < this.#viewsExpireMs) return this.#views
+    this.#viewsExpireMs = Number.POSITIVE_INFINITY
+    this.#views = Promise.all(this.#cluster.status().map((one) => this.#viewOf(one))).finally(
+      () => {
+        this.#viewsExpireMs = performance.now() + viewsFreshMs
+      },
     )
+    return this.#views
   }
 
-  async #sample(id: NodeId): Promise<void> {
-    const state = await this.#fetchState(id)
-    if (state === undefined) return
-    const at = Math.floor((performance.timeOrigin + performance.now()) * 1000)
-    this.#samples.push({ at, node: id, view: state.view })
+  async #viewOf({ id, standing, incarnation }: NodeStatus): Promise<NodeView> {
+    const timeout = sleep(lookTimeoutMs, undefined, { ref: false })
+    const seen = (await Promise.race([this.#fetchState(id), timeout])) ?? this.#lastSeen.get(id)
+    const isRunning = standing === 'up' || standing === 'paused'
+    const state = isRunning && seen?.incarnation === incarnation ? seen : undefined
+    const view = state?.view
+    const { views } = this.#lab
+    return {
+      id,
+      state: isRunning ? standing : 'down',
+      incarnation: incarnation ?? 0,
+      clockOffsetMs: Math.round(state?.clockOffsetMs ?? 0),
+      timers: (state?.timers ?? []).slice(0, logRowsMax).map(({ name, armedAt, dueAt }) => ({
+        name,
+        armedAt: armedAt - this.#startedAt,
+        dueAt: dueAt - this.#startedAt,
+      })),
+      unsynced: state?.unsynced ?? 0,
+      log: view === undefined ? [] : (views.log?.(view) ?? []).slice(-logRowsMax),
+      followers: view === undefined ? [] : (views.followers?.(view) ?? []),
+      view: boundedView(view),
+    }
   }
 
-  /** Resolves with `undefined` if the node goes down during the request. */
+  async #sampleWhileStale(id: NodeId): Promise<void> {
+    this.#sampling.add(id)
+    while (!this.#ended && this.#stale.delete(id)) {
+      const state = await this.#fetchState(id)
+      if (state !== undefined)
+        this.#samples.push({ at: microseconds(), node: id, view: state.view })
+      // The request met a connection that a long pause has closed.
+      else if (this.#isUp(id)) this.#stale.add(id)
+      await sleep(samplePauseMs)
+    }
+    this.#sampling.delete(id)
+  }
+
+  #isUp(id: NodeId): boolean {
+    return this.#cluster.status().some((node) => node.id === id && node.standing === 'up')
+  }
+
+  /** Resolves with `undefined` if the node does not run, or goes down during the request. */
   async #fetchState(id: NodeId): Promise<NodeState | undefined> {
-    return this.#cluster
-      .control(id)
-      ?.look()
-      .catch(() => undefined)
+    const control = this.#isUp(id) ? this.#cluster.control(id) : undefined
+    const state = await control?.look().catch(() => undefined)
+    if (state !== undefined) this.#lastSeen.set(id, state)
+    return state
   }
 }

@@ -46,6 +46,12 @@ export class LiveMembers {
     return { say, node, text: await this.#administrator[what === 'add' ? 'join' : 'leave'](node) }
   }
 
+  /** Asks the leader to transfer its leadership. Resolves with `false` if it does not. */
+  async transferTo(id: NodeId): Promise<boolean> {
+    const asked = this.#administrator.verbs['transfer']?.run([id])
+    return (await asked?.catch(() => undefined)) !== undefined
+  }
+
   /** Called after a process change. Records the membership and reconnects. */
   changed(): void {
     this.#administrator.changed()

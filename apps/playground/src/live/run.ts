@@ -19,6 +19,7 @@ import { LiveActions } from './actions.ts'
 import { LiveChecker } from './checker.ts'
 import { type ClusterAccess, LiveClients } from './clients.ts'
 import { microseconds } from './clock.ts'
+import { withDilatedViews } from './dilated-views.ts'
 import { type LiveDirectory, makeLiveDirectory } from './directory.ts'
 import { LiveDriver } from './driver.ts'
 import { LiveFaults } from './faults.ts'
@@ -29,6 +30,8 @@ import { LiveMembers } from './members.ts'
 import { LiveOperations } from './operations.ts'
 import { LivePeople } from './people.ts'
 import { type LivePlan, planLive } from './plan.ts'
+import { AdjustmentList } from './scenario/adjustment-list.ts'
+import { withScenarioSentences } from './scenario/speech.ts'
 import type { LiveWorld } from './world.ts'
 
 /** The grace period for processes to report their events. */
@@ -62,6 +65,7 @@ export class LiveRun {
   readonly #options: LiveRunOptions
   readonly #lab: Lab
   readonly #plan: LivePlan
+  readonly #adjustments: AdjustmentList
   readonly #nodes: readonly NodeId[]
   readonly #feed: LiveFeed
   readonly #people: LivePeople
@@ -80,9 +84,10 @@ export class LiveRun {
   constructor(options: LiveRunOptions) {
     const { lab, source, send } = options
     this.#options = options
-    this.#plan = planLive(lab, source)
-    const { scenario } = this.#plan
-    this.#lab = withNamedRules(labFor(lab, scenario))
+    this.#plan = planLive(lab, source, Date.now())
+    const { scenario, factor } = this.#plan
+    this.#lab = withDilatedViews(withNamedRules(labFor(lab, scenario)), factor)
+    this.#adjustments = new AdjustmentList(send)
     this.#nodes = serversOf(this.#lab, scenario).map(({ id }) => id)
     this.#feed = new LiveFeed(this.#lab, send)
     this.#people = new LivePeople(this.#lab, scenario, this.#nodes, this.#feed)
@@ -104,11 +109,12 @@ export class LiveRun {
       nodes: this.#nodes,
       clients: [personId],
       epoch: lab.views.legend.epoch,
-      speech: this.#people.vocabulary,
+      speech: withScenarioSentences(this.#people.vocabulary),
       ...systemOf(lab, scenario),
       ...(next === undefined ? {} : { next }),
       fromRow: 0,
     })
+    this.#adjustments.add(...this.#plan.adjustments)
     this.#begun = this.#start()
     return this.#begun
   }
@@ -157,6 +163,7 @@ export class LiveRun {
       nodes: scenario.nodes,
       settings: { ...scenario.config },
       flaws: scenario.flaws,
+      emulation: this.#plan.emulation,
       directory,
       secret,
       gatewayPort: gateways.has(lab.name) ? 0 : undefined,
@@ -175,18 +182,22 @@ export class LiveRun {
   #partsOf(access: ClusterAccess): Running {
     const lab = this.#lab
     const feed = this.#feed
+    const plan = this.#plan
     const { cluster } = access
     const clients = new LiveClients({
       ...access,
       lab,
-      scenario: this.#plan.scenario,
+      scenario: plan.scenario,
+      dilation: plan.emulation?.dilation,
       feed,
-      onJoin: (id) => this.#people.join(id),
+      onJoin: (id) => {
+        this.#people.join(id)
+        faults.onJoin()
+      },
       onEvent: (event) => this.#operations.add(event),
     })
-    const faults = new LiveFaults({ lab, cluster, clients, feed })
+    const faults: LiveFaults = new LiveFaults({ lab, plan, cluster, clients, feed })
     const world = { lab, cluster, clients, faults, feed }
-    const driver = new LiveDriver(world, this.#plan)
     const members =
       lab.live?.membership &&
       new LiveMembers({
@@ -195,6 +206,7 @@ export class LiveRun {
         now: microseconds,
         onExchange: (id, exchange) => feed.exchange(id, exchange),
       })
+    const driver = new LiveDriver(world, { plan, members, adjustments: this.#adjustments })
     return {
       world,
       driver,
@@ -274,7 +286,9 @@ export class LiveRun {
     } else if (type === 'down') feed.ended(id, change.ended.isOrderly)
     else if (type !== 'removed')
       feed.record({ kind: type === 'paused' ? 'pause' : 'resume', node: id })
+    if (type === 'up' || type === 'resumed') this.#running?.inspector.changed(id)
     if (type !== 'up' && type !== 'removed') return
+    this.#running?.world.faults.onJoin()
     this.#running?.world.clients.updateAddresses()
     this.#running?.members?.changed()
   }
@@ -283,12 +297,12 @@ export class LiveRun {
     const feed = this.#feed
     const until = microseconds() - lateMs * 1000
     this.#people.tick()
-    feed.flush(until)
+    const flushed = feed.flush(until)
     for (const nodes of members?.take(until) ?? []) {
       const next = this.#lab.live?.membership?.next(nodes)
       feed.send({ type: 'nodes', row: feed.length, nodes, ...(next === undefined ? {} : { next }) })
     }
-    const changes = inspector.take(until, feed.length)
+    const changes = inspector.take(flushed, feed.length - 1)
     if (changes.length > 0) feed.send({ type: 'summaries', fromRow: changes[0]?.row ?? 0, changes })
     this.#operations.tick()
     this.#gateway.tick(world.cluster.gateway)

@@ -76,14 +76,14 @@ export class LiveTrace {
 
   /**
    * Moves all events before an instant into the trace (microseconds since 1970). A delivery from after
-   * `waitFrom` waits for its send event, and so does everything later.
+   * `waitFrom` waits for its send event, and so does everything later. Returns the instant that the trace reaches.
    */
-  flush(until: number, waitFrom: number = until): void {
+  flush(until: number, waitFrom: number = until): number {
     for (;;) {
       const next = this.#earliest(until)
       const head = next?.waiting[0]
-      if (next === undefined || head === undefined) return
-      if (head.at >= waitFrom && this.#isEarly(head)) return
+      if (next === undefined || head === undefined) return until
+      if (head.at >= waitFrom && this.#isEarly(head)) return head.at
       this.#take(next)
     }
   }

@@ -29,6 +29,7 @@ import type {
 import type { Hit } from '../search/lesson-search.ts'
 import type { DesignRequest, DesignResponse } from './design-protocol.ts'
 import type { Editing, ExperimentRequest, ExperimentResponse } from './experiment-protocol.ts'
+import type { AdjustmentsMessage } from './live-plan-protocol.ts'
 import type { LiveMessage, LiveRequest, Right } from './live-protocol.ts'
 import type { LiveVerdictRequest } from './live-verdict-protocol.ts'
 import type { RuleVerdict, SystemOutline } from './system.ts'
@@ -106,6 +107,7 @@ export type FromSession =
   | ExperimentResponse
   | DesignResponse
   | LiveMessage
+  | AdjustmentsMessage
   | Attachment
   | Keyframe
   /** The first message on every connection. */

@@ -18,11 +18,14 @@ const logRowsMax = 60
 /** Detects changes in the participants' displayed state. */
 export class SummaryTracker {
   readonly #views: Views<unknown, unknown>
+  readonly #isSampled: boolean
   readonly #known = new Map<NodeId, ReportedState>()
   #changes: SummaryChange[] = []
 
-  constructor(views: Views<unknown, unknown>) {
+  /** With `isSampled`, any number of steps lie between two views, and perhaps the loss of a disk. */
+  constructor(views: Views<unknown, unknown>, { isSampled = false } = {}) {
     this.#views = views
+    this.#isSampled = isSampled
   }
 
   /** Compares a participant's view after a row with the view before. */
@@ -34,11 +37,13 @@ export class SummaryTracker {
     const summary = sharedCopy(before.summary, { ...reported, note })
     const board = sharedCopy(before.board, views.board?.(view) ?? [])
     const portrait = sharedCopy(before.portrait, views.portrait?.(view, node) ?? {})
-    if (summary === before.summary && board === before.board && portrait === before.portrait) return
-    const hasNewLog = summary !== before.summary && reported.log !== undefined
-    const log = hasNewLog ? this.#logOf(view, before.log) : before.log
+    const hasNewLog = (summary !== before.summary || this.#isSampled) && reported.log !== undefined
+    const log = hasNewLog ? this.#logOf(view, this.#isSampled ? [] : before.log) : before.log
+    const delta = this.#isSampled ? sampledLogChange : logChange
+    const change = log === before.log ? undefined : delta(before.log, log)
+    const isSame = summary === before.summary && board === before.board
+    if (isSame && portrait === before.portrait && change === undefined) return
     this.#known.set(node, { summary, log, board, portrait })
-    const change = log === before.log ? undefined : logChange(before.log, log)
     this.#changes.push({
       row,
       node,
@@ -77,6 +82,23 @@ function logChange(before: readonly LogRow[], after: readonly LogRow[]): Summary
   const from = (after[equal]?.index ?? 0) + 1
   const isShorter = (before.at(-1)?.index ?? 0) >= from
   return rows.length === 0 && !isShorter ? undefined : { from, rows }
+}
+
+/** The delta between two logs of which nothing is known. Equal entries at an index do not imply equal ones before it. */
+function sampledLogChange(
+  before: readonly LogRow[],
+  after: readonly LogRow[],
+): SummaryChange['log'] {
+  const known = new Map(before.map((row) => [row.index, row]))
+  const first = after.findIndex((row) => {
+    const other = known.get(row.index)
+    return other === undefined || !isSameEntry(other, row) || other.text !== row.text
+  })
+  if (first === 0) return { from: 1, rows: after }
+  const equal = first < 0 ? after.length : first
+  const from = (after[equal - 1]?.index ?? 0) + 1
+  const isShorter = (before.at(-1)?.index ?? 0) >= from
+  return first < 0 && !isShorter ? undefined : { from, rows: after.slice(equal) }
 }
 
 /** The newest rows of a log after a delta. */

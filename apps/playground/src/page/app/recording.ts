@@ -133,6 +133,7 @@ export class Recording {
       case 'audience':
       case 'identity':
       case 'actions':
+      case 'adjustments':
       case 'attached':
       case 'detached':
       case 'keyframe':

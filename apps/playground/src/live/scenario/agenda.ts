@@ -1,0 +1,59 @@
+import type { Milliseconds } from '@lockstep/process'
+
+interface Entry {
+  readonly atMs: Milliseconds
+  readonly action: () => void
+}
+
+/** The dilated clock of a scenario, and what is due on it. It begins paused, at 0. */
+export class Agenda {
+  readonly #factor: number
+  /** By time, and then in the order of their adding. */
+  readonly #entries: Entry[] = []
+  #pausedAtMs: Milliseconds = 0
+  /** The machine's time at which this clock showed 0; `undefined` during a pause. */
+  #zeroMs: Milliseconds | undefined
+  #timer: NodeJS.Timeout | undefined
+
+  constructor(factor: number) {
+    this.#factor = factor
+  }
+
+  now(): Milliseconds {
+    if (this.#zeroMs === undefined) return this.#pausedAtMs
+    return (performance.now() - this.#zeroMs) / this.#factor
+  }
+
+  at(atMs: Milliseconds, action: () => void): void {
+    const index = this.#entries.findLastIndex((entry) => entry.atMs <= atMs) + 1
+    this.#entries.splice(index, 0, { atMs, action })
+    this.#arm()
+  }
+
+  /** Resolves after a time of this clock, so never during a pause. */
+  sleep(ms: Milliseconds): Promise<void> {
+    return new Promise((resolve) => this.at(this.now() + ms, resolve))
+  }
+
+  resume(): void {
+    this.#zeroMs ??= performance.now() - this.#pausedAtMs * this.#factor
+    this.#arm()
+  }
+
+  pause(): void {
+    this.#pausedAtMs = this.now()
+    this.#zeroMs = undefined
+    this.#arm()
+  }
+
+  #arm(): void {
+    clearTimeout(this.#timer)
+    const [next] = this.#entries
+    if (next === undefined || this.#zeroMs === undefined) return
+    const waitMs = Math.max(0, Math.ceil((next.atMs - this.now()) * this.#factor))
+    this.#timer = setTimeout(() => {
+      this.#entries.shift()?.action()
+      this.#arm()
+    }, waitMs)
+  }
+}

@@ -1,0 +1,106 @@
+/** Lists where a live run will differ from the simulation, as far as that is known before it starts. */
+import { serversOf } from '@lockstep/cluster'
+import type { TimedFault } from '@lockstep/process'
+import { type Lab, type ResolvedScenario, settingsOf } from '@lockstep/sim'
+import { faultReport } from '@lockstep/sim/internal'
+import { gateways } from '../../node/gateways.ts'
+import type { LiveAdjustment, NamedSetting } from '../../session/live-plan-protocol.ts'
+import { ScenarioSpeech } from './speech.ts'
+
+/** The decisions of a plan. */
+interface Planned {
+  readonly given: ResolvedScenario
+  readonly played: ResolvedScenario
+  /** The scenario from which the servers are built. */
+  readonly built: ResolvedScenario
+  readonly factor: number
+  /** The settings that the dilation leaves too short. */
+  readonly tight: readonly string[]
+}
+
+type Namer = (name: string) => NamedSetting
+
+/** Whether only the simulator can inject a fault. */
+export function isSimulatedOnly(fault: TimedFault): boolean {
+  if (fault.do === 'crash') return fault.inSnapshot === true
+  return ['throttle', 'swap-disk', 'intrude', 'hold', 'release'].includes(fault.do)
+}
+
+export function differencesOf(lab: Lab, planned: Planned): readonly LiveAdjustment[] {
+  const { given, played, built, factor, tight } = planned
+  const labels = new Map(settingsOf(lab, given).map(({ name, label }) => [name, label]))
+  const named: Namer = (name) => {
+    const label = labels.get(name)
+    return label === undefined ? { name } : { name, label }
+  }
+  const needed = new Set(serversOf(lab, given).map(({ id }) => id))
+  const ids = serversOf(lab, built).flatMap(({ id }) => (needed.has(id) ? [] : [id]))
+  const { net, links = [], faults, schedule = [], forced, finalReadsMs = [] } = given
+  const hasCrash = faults.some(({ do: what }) => ['crash', 'stop', 'lose-disk'].includes(what))
+  return [
+    ...only(factor > 1, { type: 'dilation', factor, hasGateway: gateways.has(lab.name) }),
+    ...only(tight.length > 0, { type: 'tight', settings: tight.map(named) }),
+    ...loadDifferences(given, played, named),
+    ...worldDifferences(given, named),
+    ...only(net.loss > 0 || links.some(({ loss = 0 }) => loss > 0), { type: 'loss-stays' }),
+    ...only(ids.length > 0, { type: 'servers', ids }),
+    ...only(schedule.length > 0, { type: 'schedule' }),
+    ...only(Object.keys(forced).length > 0, { type: 'forced' }),
+    ...only(finalReadsMs.length > 1, { type: 'final-reads' }),
+    ...only(hasCrash, { type: 'slow-restart' }),
+    ...only(hasCrash && given.disk.loseAll < 1, { type: 'unsynced-writes' }),
+    ...faultDifferences(lab, given),
+  ]
+}
+
+function only(applies: boolean, adjustment: LiveAdjustment): readonly LiveAdjustment[] {
+  return applies ? [adjustment] : []
+}
+
+function loadDifferences(
+  { load: given }: ResolvedScenario,
+  { load: played }: ResolvedScenario,
+  named: Namer,
+): readonly LiveAdjustment[] {
+  return (['clients', 'perSecond', 'thinkMs'] as const).flatMap((key): LiveAdjustment[] => {
+    const [from = 0, to = 0] = [given?.[key], played?.[key]]
+    const setting = named(`load.${key}`)
+    if (to > from) return [{ type: 'raised', setting, toMs: to }]
+    return to < from ? [{ type: 'lowered', setting, from, to }] : []
+  })
+}
+
+function worldDifferences(
+  { net, disk, clocks }: ResolvedScenario,
+  named: Namer,
+): readonly LiveAdjustment[] {
+  const namesOf = (differs: Readonly<Record<string, boolean>>): readonly NamedSetting[] =>
+    Object.keys(differs).flatMap((name) => (differs[name] === true ? [named(name)] : []))
+  const averaged = namesOf({
+    'net.delaySpreadMs': net.delaySpreadMs > 0,
+    'disk.syncSpreadMs': disk.syncSpreadMs > 0,
+  })
+  // A connection keeps its order, never duplicates, and closes when its process dies.
+  const unused = namesOf({
+    'net.tailShare': net.tailShare > 0 && net.tailMs > 0,
+    'net.duplicate': net.duplicate > 0,
+    'net.fifo': !net.fifo,
+    'net.hangUps': !net.hangUps,
+    'clocks.skewMs': clocks.skewMs > 0,
+    'clocks.drift': clocks.drift > 0,
+  })
+  return [
+    ...only(averaged.length > 0, { type: 'averaged', settings: averaged }),
+    ...only(unused.length > 0, { type: 'unused', settings: unused }),
+  ]
+}
+
+function faultDifferences(lab: Lab, given: ResolvedScenario): readonly LiveAdjustment[] {
+  const speech = new ScenarioSpeech(lab, given)
+  return given.faults.flatMap((fault, index): LiveAdjustment[] => {
+    const isUntimed = fault.do === 'crash' && (fault.effects ?? 0) > 0
+    if (!isUntimed && !isSimulatedOnly(fault)) return []
+    const reason = isSimulatedOnly(fault) ? 'simulated' : 'untimed'
+    return [{ type: 'fault', number: index + 1, fault: speech.both(faultReport(fault)), reason }]
+  })
+}
