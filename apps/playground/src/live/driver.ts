@@ -84,7 +84,6 @@ export class LiveDriver {
       played,
       members,
       speech,
-      factor: plan.factor,
       agenda: this.#agenda,
       onAdjustment: (adjustment) => adjustments.add(adjustment),
     })

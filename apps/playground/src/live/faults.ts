@@ -6,9 +6,12 @@ import type { Lab } from '@lockstep/sim'
 import { namesIn, siteNamedBy, Sites, withHolders } from '@lockstep/sim/internal'
 import { translatedBy } from '../session/localized-message.ts'
 import type { LiveClients } from './clients.ts'
+import type { AppliedFault } from './fault-spans.ts'
 import type { LiveFeed } from './feed.ts'
 import { isLiveLinkFault, LiveLinks } from './links.ts'
 import type { LivePlan } from './plan.ts'
+
+const appliedMax = 200
 
 export interface LiveFaultsOptions {
   readonly lab: Lab
@@ -25,6 +28,8 @@ type ParticipantFault = Extract<Fault, { readonly node: NodeId }>
 
 /** Injects faults into the processes and the clients of a live run. Their times are the machine's. */
 export class LiveFaults {
+  /** The newest faults, for the charts. */
+  readonly applied: AppliedFault[] = []
   readonly #options: LiveFaultsOptions
   readonly #sites: Sites
   readonly #links: LiveLinks
@@ -47,8 +52,9 @@ export class LiveFaults {
    * in place of a role. Throws a `Refusal`.
    */
   async apply(given: Fault): Promise<Fault> {
-    const { cluster } = this.#options
+    const { cluster, feed } = this.#options
     const fault = await this.withHolders(given)
+    const at = feed.now()
     if (isLiveLinkFault(fault)) {
       this.#checkNames(fault)
       // Only the node itself can also cut off the clients of its gateway.
@@ -57,20 +63,21 @@ export class LiveFaults {
     } else if (fault.do === 'heal') await this.#heal()
     else if ('node' in fault) await this.#onEach(fault, (one) => this.#hit(one, true))
     else await cluster.apply(fault)
+    this.#remember({ at, fault })
     return fault
   }
 
   /** Applies a fault of the scenario that names no role. Throws a `Refusal`. */
   async inject(fault: Fault): Promise<Undo> {
-    if (isLiveLinkFault(fault)) {
-      await this.#links.add(fault)
-      return async () => fault.do !== 'mend' && this.#links.remove(fault)
+    const { feed } = this.#options
+    const applied: AppliedFault = { at: feed.now(), fault }
+    const undo = await this.#inject(fault)
+    this.#remember(applied)
+    return async (isHeal) => {
+      const hasEnded = await undo(isHeal)
+      if (hasEnded) applied.endedAt = feed.now()
+      return hasEnded
     }
-    const undos =
-      'node' in fault
-        ? await this.#onEach(fault, (one) => this.#inTurn(one.node, () => this.#injectOne(one)))
-        : []
-    return async (isHeal) => (await Promise.all(undos.map((undo) => undo(isHeal)))).includes(true)
   }
 
   /** The fault with the holder in place of each role. Throws a `Refusal` if a role has none. */
@@ -90,6 +97,22 @@ export class LiveFaults {
   /** Lets the faults in force hit the links of a node or a client that has joined. */
   onJoin(): void {
     void this.#links.update()
+  }
+
+  #remember(applied: AppliedFault): void {
+    if (this.applied.push(applied) > appliedMax) this.applied.shift()
+  }
+
+  async #inject(fault: Fault): Promise<Undo> {
+    if (isLiveLinkFault(fault)) {
+      await this.#links.add(fault)
+      return async () => fault.do !== 'mend' && this.#links.remove(fault)
+    }
+    const undos =
+      'node' in fault
+        ? await this.#onEach(fault, (one) => this.#inTurn(one.node, () => this.#injectOne(one)))
+        : []
+    return async (isHeal) => (await Promise.all(undos.map((undo) => undo(isHeal)))).includes(true)
   }
 
   async #heal(): Promise<void> {

@@ -59,6 +59,7 @@ function planScenario(lab: Lab, source: Scenario, nowMs: Milliseconds): LivePlan
     ...liveScenario(lab, { nodes, flaws, settings: { ...config }, timeoutMs: work.timeoutMs }),
     ...placement,
     net: { ...net, duplicate: 0 },
+    quietMs: given.quietMs,
   }
   checkServers(lab, scenario)
   checkWork(given)

@@ -144,6 +144,7 @@ export class LiveRun {
     clearInterval(this.#ticking)
     this.#running?.driver.stop()
     this.#running?.inspector.end()
+    await this.#running?.checker.end()
     await this.#running?.members?.end()
     await this.#running?.world.clients.close()
     await this.#cluster?.stop()
@@ -197,7 +198,7 @@ export class LiveRun {
       onEvent: (event) => this.#operations.add(event),
     })
     const faults: LiveFaults = new LiveFaults({ lab, plan, cluster, clients, feed })
-    const world = { lab, cluster, clients, faults, feed }
+    const world = { lab, cluster, clients, faults, feed, factor: plan.factor }
     const members =
       lab.live?.membership &&
       new LiveMembers({
@@ -212,7 +213,11 @@ export class LiveRun {
       driver,
       members,
       inspector: new LiveInspector(cluster, lab, feed.startedAt),
-      checker: new LiveChecker(world, driver),
+      checker: new LiveChecker(world, driver, {
+        scenario: this.#plan.scenario,
+        labFile: this.#options.labFile,
+        signal: this.#shutdown.signal,
+      }),
       actions: new LiveActions(world, this.#people, members),
     }
   }

@@ -18,7 +18,6 @@ const rolePollMs = 1
 export interface TimedFaultsOptions {
   readonly world: LiveWorld
   readonly played: ResolvedScenario
-  readonly factor: number
   readonly agenda: Agenda
   readonly members: LiveMembers | undefined
   readonly speech: ScenarioSpeech
@@ -57,10 +56,10 @@ export class TimedFaults {
   }
 
   async #begin(index: number, planned: TimedFault): Promise<void> {
-    const { world, agenda, factor } = this.#options
+    const { world, agenda } = this.#options
     if (isSimulatedOnly(planned)) return this.#note('scenario-skipped', faultReport(planned))
     if (planned.do === 'heal') return this.#heal(planned.lasts === true)
-    const fault = inRealTime(await this.#withHolders(planned), factor)
+    const fault = inRealTime(await this.#withHolders(planned), world.factor)
     if (fault.do === 'add' || fault.do === 'remove') {
       this.#note('by-scenario', faultReport(fault))
       await this.#options.members?.change(fault)
