@@ -1,6 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
 import { checkOptions, option, type OptionRules } from '@lockstep/process/async'
 import { type Lab, type ResolvedScenario, type Server, writeOut } from '@lockstep/sim'
+import { configLimits } from '@lockstep/sim/internal'
 import * as v from 'valibot'
 import { OptionError } from './option-error.ts'
 
@@ -61,10 +62,11 @@ export function serversOf(lab: Lab, scenario: ResolvedScenario): readonly Server
   return lab.processes(scenario).filter((one) => one.is !== 'client')
 }
 
-/** A setting without a default, such as the textbook variant of a protocol, is found in the experiments that set it. */
-function settingNamesOf({ config, experiments }: Lab): readonly string[] {
+/** A setting without a default, such as the textbook variant of a protocol, is found in the schema or in the experiments. */
+function settingNamesOf({ config, experiments, schemas }: Lab): readonly string[] {
   const configs = [config, ...experiments.map(({ scenario }) => scenario.config ?? {})]
-  return [...new Set(configs.flatMap((one) => Object.keys(one)))]
+  const declared = configLimits(schemas.config, config).keys()
+  return [...new Set([...configs.flatMap((one) => Object.keys(one)), ...declared])]
 }
 
 /** Rejects names that the lab does not have. A misspelt flaw would otherwise be silently ignored. */

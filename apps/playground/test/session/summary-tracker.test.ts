@@ -1,9 +1,9 @@
-import { run, type Views } from '@lockstep/sim'
+import { type LogRow, run, type Views } from '@lockstep/sim'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { labNamed } from '../../src/areas.ts'
 import { sharedCopy } from '../../src/session/shared-copy.ts'
-import { SummaryTracker } from '../../src/session/summary-tracker.ts'
+import { SummaryTracker, withLogChange } from '../../src/session/summary-tracker.ts'
 
 /** Few values and names, so that two draws often have equal parts. */
 const { data } = fc.letrec((tie) => ({
@@ -61,3 +61,31 @@ test.for(['raft', 'zab', 'zk'])(
     expect(described).toBeLessThan(2 * changes.length)
   },
 )
+
+test('the deltas of a sampled log lead to its newest rows, whatever lay between two samples', () => {
+  const entry = fc.record({ epoch: fc.constantFrom(1, 2), text: fc.constantFrom('a', 'b') })
+  const sample = fc.record({ first: fc.nat(3), entries: fc.array(entry, { maxLength: 4 }) })
+  const logs = sample.map(({ first, entries }) =>
+    entries.map((one, i): LogRow => ({ ...one, index: first + 1 + i })),
+  )
+  const views: Views<unknown, unknown> = {
+    ...labNamed('raft').views,
+    summary: () => ({ shape: 'circle', role: 'node', epoch: 1, log: { end: 9, commit: 0 } }),
+    log: (view) => view as readonly LogRow[],
+    portrait: () => ({}),
+    board: () => [],
+  }
+  fc.assert(
+    fc.property(fc.array(logs), (samples) => {
+      const tracker = new SummaryTracker(views, { isSampled: true })
+      let shown: readonly LogRow[] = []
+      for (const log of samples) {
+        tracker.observe('n1', log, 0)
+        for (const change of tracker.take(0))
+          if (change.log) shown = withLogChange(shown, change.log)
+        expect(shown.filter(({ index }) => index >= (log[0]?.index ?? 0))).toEqual(log)
+      }
+    }),
+    { numRuns: 500 },
+  )
+})

@@ -1,0 +1,40 @@
+import type { FaultReason } from '../session/live-plan-protocol.ts'
+
+const reasons: Readonly<Record<FaultReason, string>> = {
+  simulated: 'is left out, because only the simulator can inject it',
+  untimed: 'comes at its time, because only the simulator can count the effects before a crash',
+  'no-holder': 'was skipped, because nobody had the role',
+  'not-spare': 'was skipped, because the cluster could not spare that disk',
+  refused: 'could not be carried out',
+}
+
+/** The UI strings for the differences between a live run and its simulation. */
+export const adjustments = {
+  title: 'Differences from the simulation',
+  list: (names: readonly string[]) => names.join('; '),
+  dilation: (factor: number) =>
+    `The clocks of all nodes and clients run ${factor} times slower, because real processes need longer timeouts. Every timeout, fault, operation and delay takes ${factor} times as long. The timeline and the figures show real time.`,
+  dilatedGateway: 'The leases and sessions of outside clients last that much longer too.',
+  tight: (names: string) => `Still short for real processes on a busy machine: ${names}.`,
+  lowered: (name: string, from: number, to: number) => `${name}: lowered from ${from} to ${to}.`,
+  raised: (name: string, ms: number) => `${name}: raised to ${ms} ms.`,
+  averaged: (names: string) => `Replaced by their mean: ${names}.`,
+  unused: (names: string) => `Left to the real network and clocks: ${names}.`,
+  servers: (ids: string) => `A live cluster of this lab also runs: ${ids}.`,
+  fault: (number: number, fault: string, reason: FaultReason) =>
+    `Fault ${number} (${fault}) ${reasons[reason]}.`,
+  otherHolder: (role: string, live: string, simulated: string) =>
+    `The first ${role} was ${live}, and not ${simulated} as in the simulation. Faults still hit the nodes that they name.`,
+  noHolder: (role: string) => `The scenario began without a ${role}, because none came in time.`,
+  clientFailed: (client: string, why: string) => `The code of client ${client} failed: ${why}`,
+  schedule: 'The scenario fixes the order of its first events. Real processes choose their own.',
+  forced: 'The scenario fixes some random draws. Real processes draw their own.',
+  'loss-stays': 'The network goes on losing messages after the heal.',
+  'slow-restart': 'A restart also takes the time in which a real process boots.',
+  'unsynced-writes': 'A crash loses all writes that wait for their sync, and never only some.',
+  'final-reads': 'The final reads are not repeated. They take place when the run is concluded.',
+  unsent: 'Some requests of the load were never sent, because their clients were busy.',
+  'work-ended':
+    'The clients have stopped, because they have had the most operations of a live run.',
+  omitted: (n: number) => `And ${n} more.`,
+}

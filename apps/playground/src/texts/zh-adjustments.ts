@@ -1,0 +1,38 @@
+import type { FaultReason } from '../session/live-plan-protocol.ts'
+import type { adjustments } from './adjustments.ts'
+
+const reasons: Readonly<Record<FaultReason, string>> = {
+  simulated: '没有注入，因为只有模拟器能注入这种故障',
+  untimed: '在预定时刻立即发生，因为只有模拟器能数出崩溃之前的动作',
+  'no-holder': '被跳过，因为当时没有节点担任该角色',
+  'not-spare': '被跳过，因为集群当时不能失去这块磁盘',
+  refused: '未能执行',
+}
+
+export const adjustmentsZh: typeof adjustments = {
+  title: '与模拟的差别',
+  list: (names) => names.join('、'),
+  dilation: (factor) =>
+    `真实进程需要更长的超时，所以所有节点和客户端的时钟都放慢为原速的 1/${factor}。每个超时、故障、操作和延迟的时长都是原来的 ${factor} 倍。时间线和指标显示的是真实时间。`,
+  dilatedGateway: '外部客户端的租约和会话也按同样的倍数延长。',
+  tight: (names) => `机器繁忙时，这些时间对真实进程仍然偏短：${names}。`,
+  lowered: (name, from, to) => `“${name}”从 ${from} 降到了 ${to}。`,
+  raised: (name, ms) => `“${name}”提高到了 ${ms} ms。`,
+  averaged: (names) => `这些随机时间取平均值：${names}。`,
+  unused: (names) => `这些设置不起作用，由真实的网络和时钟决定：${names}。`,
+  servers: (ids) => `这个实验室的真实集群还会运行：${ids}。`,
+  fault: (number, fault, reason) => `第 ${number} 个故障（${fault}）${reasons[reason]}。`,
+  otherHolder: (role, live, simulated) =>
+    `最初的 ${role} 是 ${live}，而模拟中是 ${simulated}。故障仍然作用于它指定的节点。`,
+  noHolder: (role) => `没有及时选出 ${role}，场景照常开始。`,
+  clientFailed: (client, why) => `客户端 ${client} 的代码出错：${why}`,
+  schedule: '场景规定了最初若干事件的顺序，真实进程不受这个顺序约束。',
+  forced: '场景固定了一些随机数，真实进程使用自己的随机数。',
+  'loss-stays': '故障恢复之后，网络仍然会丢包。',
+  'slow-restart': '重启还要加上真实进程启动所需的时间。',
+  'unsynced-writes': '崩溃会丢失所有等待落盘的写入，而不会只丢失一部分。',
+  'final-reads': '最终读取不会重复，只在给出最终结论时进行。',
+  unsent: '负载中有些请求没有发出，因为它们的客户端一直忙碌。',
+  'work-ended': '操作数已达到一次真实运行的上限，客户端已经停止。',
+  omitted: (n) => `另有 ${n} 项。`,
+}
