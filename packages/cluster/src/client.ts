@@ -12,7 +12,7 @@ import { checkOptions, option } from '@lockstep/process/async'
 import { refusal } from '@lockstep/process/internal'
 import type { ClientSeat, Lab, PlannedOperation, ResolvedScenario, Views } from '@lockstep/sim'
 import { BreakablePort } from './breakable-port.ts'
-import { type Dilation, dilatedPort } from './emulation.ts'
+import { type Dilation, dilatedPort, silenceMsOf } from './emulation.ts'
 import { serversOf } from './live-scenario.ts'
 import { type Exchange, watchedPort } from './watched-port.ts'
 
@@ -93,6 +93,7 @@ export class ClusterClient {
       id,
       cluster,
       nodes,
+      silenceMs: silenceMsOf(dilation),
       ...(shapes === undefined ? {} : { shapes }),
       ...(secret === undefined ? {} : { secret }),
     })

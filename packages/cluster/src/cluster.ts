@@ -11,6 +11,7 @@ import { refusal } from '@lockstep/process/internal'
 import type { ResolvedScenario } from '@lockstep/sim'
 import { Bootstrap } from './bootstrap.ts'
 import { type Change, type ClusterOptions, clusterOptionRules } from './cluster-options.ts'
+import { silenceMsOf } from './emulation.ts'
 import { faultText } from './fault-text.ts'
 import { removeClusterFile, writeClusterFile } from './cluster-file.ts'
 import { Gateways, type GatewayStatus } from './gateways.ts'
@@ -340,7 +341,9 @@ export class Cluster {
       if (started.gateway !== undefined) this.#gateways?.onOpened(id, started.gateway)
       started.onReport((report) => this.#gateways?.onReport(id, report))
       void started.ended.then((ended) => this.#onEnded(id, node, ended))
-      const dial = (): Promise<Control> => connectControl(started.url, cluster, secret?.text)
+      const silenceMs = silenceMsOf(emulation?.dilation)
+      const dial = (): Promise<Control> =>
+        connectControl(started.url, cluster, secret?.text, { silenceMs })
       node.control = new ReconnectingControl(await dial(), dial)
     } catch (error) {
       node.running?.signal('SIGKILL')

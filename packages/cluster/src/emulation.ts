@@ -1,6 +1,13 @@
 /** Gives real processes the network, the disks and the pace of a simulated scenario. */
 import type { Emulation } from '@lockstep/host/internal'
-import type { Context, InterruptibleClock, Milliseconds, NodeId, Port } from '@lockstep/process'
+import {
+  type Context,
+  type InterruptibleClock,
+  linkSilenceMs,
+  type Milliseconds,
+  type NodeId,
+  type Port,
+} from '@lockstep/process'
 import { brokenContext, type Scenario } from '@lockstep/sim'
 import { Sites } from '@lockstep/sim/internal'
 
@@ -40,6 +47,11 @@ export function emulationOf(id: NodeId, emulation: ClusterEmulation): Emulation 
       }
     },
   }
+}
+
+/** The heartbeat timeout of a connection. Without its dilation, a pause would close links that it leaves in the simulator. */
+export function silenceMsOf(dilation: Dilation | undefined): Milliseconds {
+  return linkSilenceMs * (dilation?.factor ?? 1)
 }
 
 /** The context of a process whose clocks and timers are dilated. */

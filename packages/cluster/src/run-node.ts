@@ -12,7 +12,7 @@ import {
 } from '@lockstep/process/async'
 import type { Lab } from '@lockstep/sim'
 import { buildOf } from './bootstrap.ts'
-import { dilatedContext, emulationOf } from './emulation.ts'
+import { dilatedContext, emulationOf, silenceMsOf } from './emulation.ts'
 import { liveScenario } from './live-scenario.ts'
 import { LogFile, logFileOf } from './log/log-file.ts'
 import { logLevels } from './log/log-line.ts'
@@ -265,7 +265,8 @@ async function start(
   options: LiveNodeOptions,
   { onEvent, onSync }: Listeners,
 ): Promise<StartedNode> {
-  const { id, cluster, directory, peers = {}, secretFile, silenceMs, emulation } = options
+  const { id, cluster, directory, peers = {}, secretFile, emulation } = options
+  const { silenceMs = silenceMsOf(emulation?.dilation) } = options
   const { nodes, flaws = [], settings = {}, listen = { host: '127.0.0.1', port: 0 } } = options
   const { shapes } = lab
   const secret = await readSecret(secretFile)
@@ -285,7 +286,7 @@ async function start(
         (built = build(emulation ? dilatedContext(context, emulation.dilation) : context)),
       emulation: emulation && emulationOf(id, emulation),
       ...(shapes === undefined ? {} : { shapes }),
-      ...(silenceMs === undefined ? {} : { silenceMs }),
+      silenceMs,
       onEvent,
       onSync,
     })

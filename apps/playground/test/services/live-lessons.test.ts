@@ -11,9 +11,9 @@ const timeout = 240_000
 const broken = [
   'raft-watch-skips',
   'zk-watch-order',
-  'ids-clock-followed-back',
+  'ids-redis-floor-unchecked',
   'lock-pause',
-  'tx-read-skew',
+  'tx-write-cycle',
   'shop-oversold',
 ]
 
@@ -24,6 +24,7 @@ function sentencesOf({ messages }: Page): readonly string[] {
 }
 
 function hasPlayed(page: Page): boolean {
+  expect(page.messages.filter(({ type }) => type === 'refused')).toEqual([])
   return sentencesOf(page).includes('The scenario has played to its end')
 }
 
