@@ -231,7 +231,7 @@ export class ClusterClient {
     this.#isDown = true
     this.#port.end()
     const fact = worded('client.crashed', 'the client crashed')
-    for (const task of [...this.#tasks]) task.abandon?.(fact)
+    for (const task of this.#tasks) task.abandon?.(fact)
   }
 
   /** Starts a new incarnation, which runs the operations that had not begun. */
@@ -281,7 +281,7 @@ function abandonable(record: Recorder): Recorder & { abandon(fact: WordedFact): 
     info: (id, why, fact) => end('info', id, why, fact),
     abandon: (fact) => {
       isAbandoned = true
-      for (const id of [...pending]) end('info', id, fact.text, fact)
+      for (const id of pending) end('info', id, fact.text, fact)
     },
   }
 }

@@ -19,7 +19,8 @@ export function boundedView(view: unknown): unknown {
     const kept = all.slice(-entriesMax).map(([key, one]) => [key, copy(one)] as const)
     const omitted = all.length - kept.length
     const entries = omitted > 0 ? [['…', `+${omitted}`] as const, ...kept] : kept
-    if (Array.isArray(value)) return entries.map(([key, one]) => (key === '…' ? `… ${one}` : one))
+    if (Array.isArray(value))
+      return entries.map(([key, one]) => (key === '…' ? `… +${omitted}` : one))
     return value instanceof Map ? new Map(entries) : Object.fromEntries(entries)
   }
   return copy(view)

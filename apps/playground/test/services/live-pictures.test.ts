@@ -71,7 +71,7 @@ async function expectTruePictures(lab: Lab, page: Page, down: readonly NodeId[])
   const run = runOf(page)
   const row = run.length - 1
   for (const id of run.nodesAt(row)) {
-    expect(run.statusAt(id, row), id).toBe(down.includes(id) ? 'down' : 'up')
+    expect([id, run.statusAt(id, row)]).toEqual([id, down.includes(id) ? 'down' : 'up'])
     if (down.includes(id)) continue
     await using control = await connect(lab, id)
     const { view } = await control.look()
@@ -79,18 +79,17 @@ async function expectTruePictures(lab: Lab, page: Page, down: readonly NodeId[])
     const compacted = summary.log?.compacted ?? 0
     const isShown = ({ index }: { index: number }): boolean =>
       index > Math.max(compacted, (summary.log?.end ?? 0) - 60)
-    expect(
-      {
-        summary: {
-          ...run.summaries.after(id, row),
-          note: summary.note && run.summaries.after(id, row)?.note,
-        },
-        log: (run.logs.after(id, row) ?? []).filter(isShown),
-        board: run.boards.after(id, row) ?? [],
-        portrait: withoutClocks(run.portraits.after(id, row)),
+    expect({
+      summary: {
+        ...run.summaries.after(id, row),
+        note: summary.note && run.summaries.after(id, row)?.note,
       },
+      log: (run.logs.after(id, row) ?? []).filter(isShown),
+      board: run.boards.after(id, row) ?? [],
+      portrait: withoutClocks(run.portraits.after(id, row)),
       id,
-    ).toEqual({
+    }).toEqual({
+      id,
       summary,
       log: summary.log === undefined ? [] : (views.log?.(view) ?? []).filter(isShown),
       board: views.board?.(view) ?? [],
@@ -99,14 +98,14 @@ async function expectTruePictures(lab: Lab, page: Page, down: readonly NodeId[])
   }
 }
 
-/** No picture ever strikes through an entry that its node had committed, unless the node lost it in a crash. */
+/** Without a crash, no picture strikes through an entry that its node had committed. */
 function expectNoCommittedEntryDeleted(run: Run): void {
   for (const [id, { rows }] of run.logs.all) {
     for (const [i, row] of rows.entries()) {
       const commit = run.summaries.after(id, rows[i - 1] ?? 0)?.log?.commit ?? 0
       const deleted = deletedOf({ run, moment: { row } } as PictureInput, id)
       const isLostNow = deleted.some((one) => run.logs.after(id, rows[i - 1] ?? 0)?.includes(one))
-      if (isLostNow) expect(deleted.filter(({ index }) => index <= commit)).toEqual([])
+      expect(deleted.filter(({ index }) => isLostNow && index <= commit)).toEqual([])
     }
   }
 }
@@ -182,6 +181,6 @@ test.concurrent.for(labs)(
     await areTrue()
     const { states, length } = runOf(page)
     for (const key of states.links.all.keys())
-      expect(states.links.after(key, length), key).toEqual(healthyLink)
+      expect([key, states.links.after(key, length)]).toEqual([key, healthyLink])
   },
 )

@@ -41,8 +41,9 @@ export async function awaitFirstRoles(
 
 async function firstHolders(
   lab: Lab,
-  { load: _, ...played }: ResolvedScenario,
+  scenario: ResolvedScenario,
 ): Promise<ReadonlyMap<string, NodeId>> {
+  const { load: _load, ...played } = scenario
   const roles = lab.roles.filter((role) => lab.briefRoles?.includes(role) !== true)
   const holders = new Map<string, NodeId>()
   const execution = execute(lab, { ...played, faults: [] }, { invariants: false })
