@@ -17,7 +17,7 @@ export function Adjustments(props: { message: AdjustmentsMessage | undefined }):
   return (
     <Show when={props.message}>
       {(message) => (
-        <details class="adjustments" data-testid="adjustments" open>
+        <details class="live-adjustments" data-testid="adjustments" open>
           <summary>
             {words.title}{' '}
             <span class="meta">{message().adjustments.length + message().omitted}</span>
