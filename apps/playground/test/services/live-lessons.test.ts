@@ -31,7 +31,7 @@ function hasPlayed(page: Page): boolean {
 // A machine that stands still for seconds can close any window, so a lesson gets further chances.
 test.concurrent.for(broken)(
   'the lesson %s shows its violation live',
-  { timeout, retry: 2 },
+  { timeout, retry: 3 },
   async (id, { onTestFinished }) => {
     const lesson = labs.flatMap(({ experiments }) => experiments).find((one) => one.id === id)
     if (lesson === undefined) throw new Error(`there is no lesson ${id}`)

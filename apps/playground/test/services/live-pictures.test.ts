@@ -119,7 +119,9 @@ async function expectTrueLinks(lab: Lab, page: Page, [from, to]: readonly [NodeI
     reported.push(...ofLink.map(({ kind, value }) => `${kind} ${value}`))
   })
   await control.look()
+  await inject(page, { do: 'pause', node: from })
   await inject(page, { do: 'slow', from, to, by: 7 })
+  await inject(page, { do: 'resume', node: from })
   await inject(page, { do: 'cut', from, to })
   await vi.waitFor(() => {
     const { states, length } = runOf(page)
