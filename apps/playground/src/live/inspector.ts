@@ -16,6 +16,8 @@ const viewsFreshMs = 100
 const lookTimeoutMs = 1_000
 const logRowsMax = 200
 
+type InspectedCluster = Pick<Cluster, 'nodes' | 'status' | 'control'>
+
 interface NodeSample {
   /** Microseconds since 1970. */
   readonly at: number
@@ -25,7 +27,7 @@ interface NodeSample {
 
 /** Fetches the state of live nodes, after activity and on request. */
 export class LiveInspector {
-  readonly #cluster: Cluster
+  readonly #cluster: InspectedCluster
   readonly #lab: Lab
   readonly #startedAt: number
   readonly #tracker: SummaryTracker
@@ -38,7 +40,7 @@ export class LiveInspector {
   #viewsExpireMs = 0
   #ended = false
 
-  constructor(cluster: Cluster, lab: Lab, startedAt: number) {
+  constructor(cluster: InspectedCluster, lab: Lab, startedAt: number) {
     this.#cluster = cluster
     this.#lab = lab
     this.#startedAt = startedAt
