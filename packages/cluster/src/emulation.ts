@@ -28,14 +28,12 @@ export interface ClusterEmulation extends Pick<Scenario, 'sites' | 'links'> {
   readonly delayMs: Milliseconds
   /** Added to the delay of every link. */
   readonly extraDelayMs: Milliseconds
-  /** The share of messages that are lost where no link of the sites has its own. */
-  readonly loss: number
   readonly syncMs: Milliseconds
 }
 
 /** One node's part of the emulation, in real time. */
 export function emulationOf(id: NodeId, emulation: ClusterEmulation): Emulation {
-  const { dilation, delayMs, extraDelayMs, loss, syncMs } = emulation
+  const { dilation, delayMs, extraDelayMs, syncMs } = emulation
   const sites = new Sites(emulation)
   return {
     syncMs: syncMs * dilation.factor,
@@ -43,7 +41,7 @@ export function emulationOf(id: NodeId, emulation: ClusterEmulation): Emulation 
       const between = sites.linkOf(id, other)
       return {
         delayMs: ((between?.delayMs ?? delayMs) + extraDelayMs) * dilation.factor,
-        lossShare: between?.loss ?? loss,
+        lossShare: between?.loss ?? 0,
       }
     },
   }

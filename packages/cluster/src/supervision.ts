@@ -69,7 +69,6 @@ const emulation = v.strictObject({
   dilation: v.strictObject({ factor: v.number(), originMs: v.number() }),
   delayMs: v.number(),
   extraDelayMs: v.number(),
-  loss: v.number(),
   syncMs: v.number(),
   sites: v.exactOptional(v.record(v.string(), v.array(v.string()))),
   links: v.exactOptional(

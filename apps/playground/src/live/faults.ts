@@ -94,6 +94,11 @@ export class LiveFaults {
     return withHolders(fault, (role) => holders.get(role))
   }
 
+  /** Lets the whole network lose a share of its messages, until the next call or a person's heal. */
+  setCommonLoss(share: number): void {
+    void this.#links.setCommonLoss(share)
+  }
+
   /** Lets the faults in force hit the links of a node or a client that has joined. */
   onJoin(): void {
     void this.#links.update()

@@ -40,6 +40,7 @@ export class LiveLinks {
   readonly #states = new Map<string, LinkState>()
   /** In the order of their injection. */
   #faults: LiveLinkFault[] = []
+  #commonLoss = 0
 
   constructor(options: LiveLinksOptions) {
     this.#options = options
@@ -58,9 +59,15 @@ export class LiveLinks {
     return true
   }
 
+  /** Sets the share of messages that every link loses, unless its sites or a fault give it another. */
+  setCommonLoss(share: number): Promise<void> {
+    this.#commonLoss = share
+    return this.update()
+  }
+
   clear(): Promise<void> {
     this.#faults = []
-    return this.update()
+    return this.setCommonLoss(0)
   }
 
   /** Brings every link into the state that the faults give it, also those of a participant that has joined. */
@@ -79,7 +86,9 @@ export class LiveLinks {
   #change(from: NodeId, to: NodeId): readonly Fault[] {
     const key = `${from}>${to}`
     const before = this.#states.get(key) ?? healthy
-    const after = this.#faults.reduce((state, one) => this.#after(state, one, from, to), healthy)
+    const hasOwnLoss = this.#options.sites.linkOf(from, to)?.loss !== undefined
+    const base = { ...healthy, lossShare: hasOwnLoss ? 0 : this.#commonLoss }
+    const after = this.#faults.reduce((state, one) => this.#after(state, one, from, to), base)
     this.#states.set(key, after)
     const changes: Extract<LiveLinkFault, { readonly to: NodeId }>[] = []
     const { isCut, slowMs: by, lossShare: share } = after

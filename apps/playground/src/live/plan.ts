@@ -71,7 +71,6 @@ function planScenario(lab: Lab, source: Scenario, nowMs: Milliseconds): LivePlan
     dilation: { factor, originMs: nowMs },
     delayMs: net.delayMinMs,
     extraDelayMs: net.delaySpreadMs / 2,
-    loss: net.loss,
     syncMs: disk.syncMinMs + disk.syncSpreadMs / 2,
   }
   const tight = [...needs].flatMap(([name, need]) => (need > factor ? [name] : []))

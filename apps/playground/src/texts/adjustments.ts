@@ -4,7 +4,7 @@ const reasons: Readonly<Record<FaultReason, string>> = {
   simulated: 'is left out, because only the simulator can inject it',
   untimed: 'comes at its time, because only the simulator can count the effects before a crash',
   'no-holder': 'was skipped, because nobody had the role',
-  'not-spare': 'was skipped, because the cluster could not spare that disk',
+  'not-spare': 'was skipped, because it was not certain that the cluster could spare that disk',
   refused: 'could not be carried out',
 }
 
@@ -29,7 +29,7 @@ export const adjustments = {
   clientFailed: (client: string, why: string) => `The code of client ${client} failed: ${why}`,
   schedule: 'The scenario fixes the order of its first events. Real processes choose their own.',
   forced: 'The scenario fixes some random draws. Real processes draw their own.',
-  'loss-stays': 'The network goes on losing messages after the heal.',
+  'loss-stays': 'The links of the sites go on losing messages after the heal.',
   'slow-restart': 'A restart also takes the time in which a real process boots.',
   'unsynced-writes': 'A crash loses all writes that wait for their sync, and never only some.',
   'final-reads': 'The final reads are not repeated. They take place when the run is concluded.',

@@ -5,7 +5,7 @@ const reasons: Readonly<Record<FaultReason, string>> = {
   simulated: '没有注入，因为只有模拟器能注入这种故障',
   untimed: '在预定时刻立即发生，因为只有模拟器能数出崩溃之前的动作',
   'no-holder': '被跳过，因为当时没有节点担任该角色',
-  'not-spare': '被跳过，因为集群当时不能失去这块磁盘',
+  'not-spare': '被跳过，因为无法确定集群能否承受失去这块磁盘',
   refused: '未能执行',
 }
 
@@ -28,7 +28,7 @@ export const adjustmentsZh: typeof adjustments = {
   clientFailed: (client, why) => `客户端 ${client} 的代码出错：${why}`,
   schedule: '场景规定了最初若干事件的顺序，真实进程不受这个顺序约束。',
   forced: '场景固定了一些随机数，真实进程使用自己的随机数。',
-  'loss-stays': '故障恢复之后，网络仍然会丢包。',
+  'loss-stays': '故障恢复之后，机房的链路仍然会丢包。',
   'slow-restart': '重启还要加上真实进程启动所需的时间。',
   'unsynced-writes': '崩溃会丢失所有等待落盘的写入，而不会只丢失一部分。',
   'final-reads': '最终读取不会重复，只在给出最终结论时进行。',

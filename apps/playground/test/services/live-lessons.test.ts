@@ -53,6 +53,7 @@ const withSites: Scenario = {
   seed: 1,
   nodes: 3,
   config: { ...raft.live?.config, electionTimeoutMinMs: 250 },
+  net: { loss: 0.001 },
   sites: { east: ['n1', 'n2', 'n3'], west: ['c1', 'c2', 'you'] },
   links: [{ between: ['east', 'west'], delayMs }],
   work: { script: [[0, 0, { type: 'put', key: 'script', value: '1' }]], timeoutMs: 5_000 },
@@ -91,11 +92,11 @@ test.concurrent("a scenario's sites, work, load and faults run live, and its hea
   await vi.waitUntil(() => hasPlayed(page), patience)
 
   expect(page.opened?.scenario).toMatchObject({ sites: withSites.sites, links: withSites.links })
-  expect(linkRows('n1', 'n2')).toEqual(['slow 6000', 'slow 0'])
-  expect(linkRows('n3', 'c2')).toEqual(['cut 0', 'mend 0'])
-  expect(linkRows('n2', 'n3')).toEqual(['lose 0.01'])
-  expect(linkRows('n2', 'n1')).toEqual(['slow 2000'])
-  expect(linkRows('c1', 'n1')).toEqual([])
+  expect(linkRows('n1', 'n2')).toEqual(['lose 0.001', 'slow 6000', 'lose 0', 'slow 0'])
+  expect(linkRows('n3', 'c2')).toEqual(['lose 0.001', 'cut 0', 'mend 0', 'lose 0'])
+  expect(linkRows('n2', 'n3')).toEqual(['lose 0.001', 'lose 0.01'])
+  expect(linkRows('n2', 'n1').toSorted()).toEqual(['lose 0', 'lose 0.001', 'slow 2000'])
+  expect(linkRows('c1', 'n1')).toEqual(['lose 0.001', 'lose 0'])
   expect(page.rows.filter(({ kind, node }) => kind === 'start' && node === 'n3')).toHaveLength(2)
   expect(sentencesOf(page)).toContain('n3 crashes, caused by the scenario')
   expect([done('c1').length, done('you').length]).toEqual([1, 1])

@@ -35,14 +35,17 @@ export function differencesOf(lab: Lab, planned: Planned): readonly LiveAdjustme
   }
   const needed = new Set(serversOf(lab, given).map(({ id }) => id))
   const ids = serversOf(lab, built).flatMap(({ id }) => (needed.has(id) ? [] : [id]))
-  const { net, links = [], faults, schedule = [], forced, finalReadsMs = [] } = given
+  const { links = [], faults, schedule = [], forced, finalReadsMs = [] } = given
   const hasCrash = faults.some(({ do: what }) => ['crash', 'stop', 'lose-disk'].includes(what))
   return [
     ...only(factor > 1, { type: 'dilation', factor, hasGateway: gateways.has(lab.name) }),
     ...only(tight.length > 0, { type: 'tight', settings: tight.map(named) }),
     ...loadDifferences(given, played, named),
     ...worldDifferences(given, named),
-    ...only(net.loss > 0 || links.some(({ loss = 0 }) => loss > 0), { type: 'loss-stays' }),
+    ...only(
+      links.some(({ loss = 0 }) => loss > 0),
+      { type: 'loss-stays' },
+    ),
     ...only(ids.length > 0, { type: 'servers', ids }),
     ...only(schedule.length > 0, { type: 'schedule' }),
     ...only(Object.keys(forced).length > 0, { type: 'forced' }),

@@ -49,7 +49,9 @@ export class TimedFaults {
 
   /** Puts the faults and the heal on the agenda. */
   plan(): void {
-    const { agenda, played } = this.#options
+    const { world, agenda, played } = this.#options
+    world.faults.setCommonLoss(played.net.loss)
+    agenda.at(played.healMs, () => world.faults.setCommonLoss(0))
     for (const [index, fault] of played.faults.entries())
       agenda.at(fault.at, () => this.#attempt(index, fault, () => this.#begin(index, fault)))
     agenda.at(played.healMs, () => this.#heal(false))
@@ -122,6 +124,8 @@ export class TimedFaults {
     const { world, played } = this.#options
     const { lab, cluster } = world
     const disks = new Set([...[...this.#lostDisks].filter((id) => id !== fault.node), fault.node])
+    // Such a lab decides by looking inside simulated processes.
+    if (lab.areSpare === undefined && lab.invariants(played).survives !== undefined) return false
     const losable = lab.losableDisks?.(played)
     if (losable !== undefined && [...disks].some((id) => !losable.includes(id))) return false
     const views = await viewsOf(cluster, lab)
