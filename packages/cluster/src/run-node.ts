@@ -12,6 +12,7 @@ import {
 } from '@lockstep/process/async'
 import type { Lab } from '@lockstep/sim'
 import { buildOf } from './bootstrap.ts'
+import { dilatedContext, emulationOf, silenceMsOf } from './emulation.ts'
 import { liveScenario } from './live-scenario.ts'
 import { LogFile, logFileOf } from './log/log-file.ts'
 import { logLevels } from './log/log-line.ts'
@@ -69,6 +70,7 @@ const rules: OptionRules<LiveNodeOptions> = {
   logLevel: option.oneOf(...logLevels),
   silenceMs: option.any,
   gateway: addressRule,
+  emulation: option.any,
 }
 
 /**
@@ -253,7 +255,8 @@ async function start(
   options: LiveNodeOptions,
   { onEvent, onSync }: Listeners,
 ): Promise<StartedNode> {
-  const { id, cluster, directory, peers = {}, secretFile, silenceMs } = options
+  const { id, cluster, directory, peers = {}, secretFile, emulation } = options
+  const { silenceMs = silenceMsOf(emulation?.dilation) } = options
   const { nodes, flaws = [], settings = {}, listen = { host: '127.0.0.1', port: 0 } } = options
   const { shapes } = lab
   const secret = await readSecret(secretFile)
@@ -269,9 +272,11 @@ async function start(
       directory: resolve(directory),
       ...listen,
       peers,
-      build: (context) => (built = build(context)),
+      build: (context) =>
+        (built = build(emulation ? dilatedContext(context, emulation.dilation) : context)),
+      emulation: emulation && emulationOf(id, emulation),
       ...(shapes === undefined ? {} : { shapes }),
-      ...(silenceMs === undefined ? {} : { silenceMs }),
+      silenceMs,
       onEvent,
       onSync,
     })

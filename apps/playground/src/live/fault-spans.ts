@@ -6,13 +6,15 @@ import { faultReport } from '@lockstep/sim/internal'
 export interface AppliedFault {
   readonly at: number
   readonly fault: Fault
+  /** When the scenario ended it. */
+  endedAt?: number
 }
 
 /** From when to when each fault was in force. A restart has no duration. */
 export function faultSpansOf(applied: readonly AppliedFault[]): readonly FaultSpan[] {
   const spans: { -readonly [Key in keyof FaultSpan]: FaultSpan[Key] }[] = []
   const inForce = new Map<(typeof spans)[number], Fault>()
-  for (const { at, fault } of applied) {
+  for (const { at, fault, endedAt } of applied) {
     const fromMs = at / 1000
     const ended = [...inForce].filter(([, earlier]) => ends(fault, earlier))
     for (const [span] of ended) {
@@ -21,9 +23,10 @@ export function faultSpansOf(applied: readonly AppliedFault[]): readonly FaultSp
     }
     const isRestart = fault.do === 'restart'
     if (isRestart ? ended.length > 0 && fault.wipe !== true : isRepair(fault)) continue
-    const span = { fromMs, toMs: isRestart ? fromMs : null, fact: faultReport(fault) }
+    const toMs = isRestart ? fromMs : endedAt === undefined ? null : endedAt / 1000
+    const span = { fromMs, toMs, fact: faultReport(fault) }
     spans.push(span)
-    if (!isRestart) inForce.set(span, fault)
+    if (toMs === null) inForce.set(span, fault)
   }
   return spans
 }

@@ -11,4 +11,6 @@ export interface LiveWorld {
   readonly clients: LiveClients
   readonly faults: LiveFaults
   readonly feed: LiveFeed
+  /** How many times slower than the machine's the clocks of its processes and clients run. */
+  readonly factor: number
 }

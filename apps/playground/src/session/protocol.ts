@@ -22,6 +22,7 @@ import type { Hit } from '../search/lesson-search.ts'
 import type { DesignRequest, DesignResponse } from './design-protocol.ts'
 import type { Editing, ExperimentRequest, ExperimentResponse } from './experiment-protocol.ts'
 import type { OperationCard } from './history-cards.ts'
+import type { AdjustmentsMessage } from './live-plan-protocol.ts'
 import type { LiveMessage, LiveRequest, Right } from './live-protocol.ts'
 import type { HistoryText, LiveStanding, LiveVerdictRequest } from './live-verdict-protocol.ts'
 import type { RuleVerdict, SystemOutline } from './system.ts'
@@ -102,6 +103,7 @@ export type FromSession =
   | DesignResponse
   | LiveMessage
   | HistoryText
+  | AdjustmentsMessage
   | Attachment
   | Keyframe
   /** The first message on every connection. */

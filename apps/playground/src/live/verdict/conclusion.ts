@@ -30,7 +30,7 @@ export async function healAndReadBack(options: ConclusionOptions): Promise<numbe
   onProgress({ step: 'settling' })
   recordPhase(world, 'quiet')
   await endsWithin(clients.idle(), { timeoutMs: operationMsMax(options), signal })
-  await sleep(Math.min(scenario.quietMs, quietMsMax), undefined, { signal })
+  await sleep(Math.min(scenario.quietMs * world.factor, quietMsMax), undefined, { signal })
   // A fault that was being injected during the first heal has outlasted it.
   await faults.apply({ do: 'heal' })
   signal.throwIfAborted()
@@ -70,5 +70,5 @@ async function readBack(options: ConclusionOptions): Promise<void> {
 
 /** What the simulator allows a single final read. */
 function operationMsMax({ world, scenario }: ConclusionOptions): Milliseconds {
-  return 3 * scenario.work.timeoutMs + (world.lab.graceMs?.(scenario.config) ?? 0)
+  return world.factor * (3 * scenario.work.timeoutMs + (world.lab.graceMs?.(scenario.config) ?? 0))
 }
