@@ -9,6 +9,7 @@ import type { LiveMembers } from './members.ts'
 import type { LivePeople } from './people.ts'
 import type { LiveWorld } from './world.ts'
 
+/** Every fault is kept until the heal, for the nodes that restart. */
 const faultsMax = 1_000
 
 type ActionRequest = Extract<ToSession, { readonly type: 'fault' | 'operate' | 'members' }>
@@ -40,27 +41,15 @@ export class LiveActions {
   }
 
   async #fault(fault: Fault, by: NodeId): Promise<WordedFact> {
-    this.#check(fault)
-    const applied = await this.#world.faults.apply(fault)
-    this.#faultsSinceHeal = fault.do === 'heal' ? 0 : this.#faultsSinceHeal + 1
-    this.#people.caused(by, faultReport(applied))
-    return { ...faultFact(applied), text: faultText(applied) }
-  }
-
-  /** The supervisor keeps every fault until the heal, and accepts any name as the end of a link. */
-  #check(fault: Fault): void {
-    const { cluster, clients } = this.#world
     if (fault.do !== 'heal' && this.#faultsSinceHeal >= faultsMax) {
       throw refusal('too-many.faults', '{n} faults since the last heal are the most. Heal first.', {
         n: faultsMax,
       })
     }
-    const ids = cluster.nodes
-    const id = ('to' in fault ? [fault.from, fault.to] : []).find(
-      (end) => !end.startsWith('@') && !ids.includes(end) && clients.find(end) === undefined,
-    )
-    if (id !== undefined)
-      throw refusal('cluster.no-node', 'There is no node {id}; there are {ids}.', { id, ids })
+    const applied = await this.#world.faults.apply(fault)
+    this.#faultsSinceHeal = fault.do === 'heal' ? 0 : this.#faultsSinceHeal + 1
+    this.#people.caused(by, faultReport(applied))
+    return { ...faultFact(applied), text: faultText(applied) }
   }
 
   async #operate(line: string, by: NodeId): Promise<WordedFact> {

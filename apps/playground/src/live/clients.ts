@@ -7,7 +7,7 @@ import type { Lab, ResolvedScenario } from '@lockstep/sim'
 import type { LiveFeed } from './feed.ts'
 
 /** The checkers need the whole history, so a run takes no more operations than this, beside its final reads. */
-export const operationsMax = 100_000
+const operationsMax = 100_000
 
 /** The connection details of a live cluster. */
 export interface ClusterAccess {

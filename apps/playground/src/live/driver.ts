@@ -21,7 +21,7 @@ export interface LiveDriverOptions {
   readonly members: LiveMembers | undefined
   readonly adjustments: AdjustmentList
   /** Called once, when a scenario's final reads would begin and its script has ended. A plain cluster never calls it. */
-  readonly onPlayed?: () => void
+  readonly onPlayed: () => void
 }
 
 /** Does to a live cluster what its plan says, and then keeps it busy. */
@@ -92,7 +92,7 @@ export class LiveDriver {
     this.#resume()
     await this.#untilPlayed(played, faults)
     world.feed.note(speech.note({ say: 'scenario-played' }))
-    this.#options.onPlayed?.()
+    this.#options.onPlayed()
     if (played.load !== undefined) return
     await this.#agenda.sleep(backgroundAfterMs / plan.factor)
     this.#add(backgroundClient(world.lab, plan)).start()

@@ -182,8 +182,12 @@ export class LiveFaults {
   async #hit(fault: ParticipantFault, isByHand: boolean): Promise<void> {
     const { cluster, clients, feed, plan } = this.#options
     const client = clients.find(fault.node)
-    if (client === undefined) await cluster.apply(fault)
-    else {
+    if (client === undefined) {
+      const applied = cluster.apply(fault)
+      const isKill = fault.do === 'crash' || fault.do === 'lose-disk'
+      if (isKill && cluster.nodes.includes(fault.node)) feed.killed(fault.node)
+      await applied
+    } else {
       // A client's clock jumps after its dilation, and a node's before it.
       const jump = fault.do === 'clock' && { jump: (fault.jump ?? 0) / plan.factor }
       client.apply({ ...fault, ...jump })

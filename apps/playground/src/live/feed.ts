@@ -32,6 +32,7 @@ export class LiveFeed {
   readonly #rows: RowsBuilder
   readonly #trace: LiveTrace
   readonly #events = new Map<number, TraceEvent>()
+  readonly #killedAt = new Map<NodeId, number>()
   readonly #notes: (Note & { readonly at: number })[] = []
 
   constructor(lab: Lab, send: Send) {
@@ -75,12 +76,19 @@ export class LiveFeed {
 
   began(id: NodeId, incarnation: number): void {
     this.#trace.began(id)
+    this.#killedAt.delete(id)
     this.record({ kind: 'start', node: id, value: incarnation })
+  }
+
+  /** Called when a process is killed. Its peers notice that before its exit is reported. */
+  killed(id: NodeId): void {
+    this.#killedAt.set(id, microseconds())
   }
 
   ended(id: NodeId, isOrderly: boolean): void {
     this.#trace.ended(id)
-    this.record({ kind: 'crash', node: id, name: isOrderly ? 'stopped' : '' })
+    const at = this.#killedAt.get(id) ?? microseconds()
+    this.record({ at, kind: 'crash', node: id, name: isOrderly ? 'stopped' : '' })
   }
 
   /** Takes the events of a process. It numbers each reply by its request id, the only id that the client knows. */

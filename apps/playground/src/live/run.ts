@@ -78,6 +78,7 @@ export class LiveRun {
   #directory: LiveDirectory | undefined
   #cluster: Cluster | undefined
   #running: Running | undefined
+  #hasActed = false
   #ticking: NodeJS.Timeout | undefined
 
   /** Throws if the lab cannot run the source live. */
@@ -207,7 +208,13 @@ export class LiveRun {
         now: microseconds,
         onExchange: (id, exchange) => feed.exchange(id, exchange),
       })
-    const driver = new LiveDriver(world, { plan, members, adjustments: this.#adjustments })
+    const onPlayed = (): void => this.#concludeLesson()
+    const driver = new LiveDriver(world, {
+      plan,
+      members,
+      adjustments: this.#adjustments,
+      onPlayed,
+    })
     return {
       world,
       driver,
@@ -222,6 +229,23 @@ export class LiveRun {
     }
   }
 
+  /**
+   * The damage of a broken rule may show only in the final reads, and further operations would overwrite it. Any other
+   * run, and one that a person has taken over, goes on until its owner concludes it.
+   */
+  #concludeLesson(): void {
+    const { lab, source } = this.#options
+    const { load, flaws = [] } = this.#plan.played ?? {}
+    const lesson = lab.experiments.find(
+      ({ id }) => 'scenario' in source && id === source.experiment,
+    )
+    const isBroken = flaws.length > 0 || lesson?.expect.is === 'violated'
+    if (!isBroken || load !== undefined || this.#hasActed) return
+    this.#running?.checker.conclude().catch((error: unknown) => {
+      if (!this.#shutdown.signal.aborted) this.#feed.send(errorResponse(error, 0, lab.words.zh))
+    })
+  }
+
   async #respond(asked: LiveRunRequest, by: NodeId): Promise<FromSession> {
     const { request } = asked
     switch (asked.type) {
@@ -229,6 +253,7 @@ export class LiveRun {
       case 'operate':
       case 'members':
         this.#started().checker.beforeAction()
+        this.#hasActed = true
         return this.#started().actions.handle(asked, by)
       case 'conclude':
       case 'save-history':

@@ -104,7 +104,7 @@ export type FromSession =
   | LiveMessage
   | HistoryText
   | AdjustmentsMessage
-  | Attachment
+  | Attached
   | Keyframe
   /** The first message on every connection. */
   | {
@@ -273,7 +273,7 @@ export type FromSession =
     } & LocalizedMessage)
 
 /** Comes before the `opened` of a live run. */
-export interface Attachment {
+interface Attached {
   readonly type: 'attached'
   readonly run: string
   readonly right: Right

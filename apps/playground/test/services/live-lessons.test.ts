@@ -38,9 +38,8 @@ test.concurrent.for(broken)(
     const page = livePage()
     onTestFinished(() => page.end())
     const isViolated = () => page.judged?.verdict.is === 'violated'
-    page.ask({ type: 'go-live', scenario: lesson.scenario })
-    await vi.waitUntil(() => isViolated() || hasPlayed(page), patience)
-    if (!isViolated()) await page.answer(page.ask({ type: 'conclude' }))
+    page.ask({ type: 'go-live', scenario: lesson.scenario, experiment: id })
+    await vi.waitUntil(() => isViolated() || page.judged?.live?.stage === 'final', patience)
     expect(page.judged?.verdict).toMatchObject(lesson.expect)
   },
 )

@@ -8,6 +8,7 @@ import type {
 } from '../../session/live-plan-protocol.ts'
 import { adjustments } from '../../texts/adjustments.ts'
 import { adjustmentsZh } from '../../texts/zh-adjustments.ts'
+import { Collapsible } from '../parts/collapsible.tsx'
 import { language, textsOf, translate, translateName } from '../texts.ts'
 
 const words = textsOf(adjustments, adjustmentsZh)
@@ -17,18 +18,14 @@ export function Adjustments(props: { message: AdjustmentsMessage | undefined }):
   return (
     <Show when={props.message}>
       {(message) => (
-        <details class="live-adjustments" data-testid="adjustments" open>
-          <summary>
-            {words.title}{' '}
-            <span class="meta">{message().adjustments.length + message().omitted}</span>
-          </summary>
-          <ul>
+        <Collapsible name="live-adjustments" title={words.title}>
+          <ul class="live-adjustments" data-testid="adjustments">
             <Index each={message().adjustments}>{(one) => <li>{sentenceOf(one())}</li>}</Index>
             <Show when={message().omitted > 0}>
               <li>{words.omitted(message().omitted)}</li>
             </Show>
           </ul>
-        </details>
+        </Collapsible>
       )}
     </Show>
   )

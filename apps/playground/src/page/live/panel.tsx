@@ -5,6 +5,7 @@ import { useApp } from '../app/context.ts'
 import type { LiveSession } from '../app/live/live-session.ts'
 import { participantName } from '../translate-run.ts'
 import { Actions } from './actions.tsx'
+import { Adjustments } from './adjustments.tsx'
 import { attempt } from './attempt.ts'
 import { Conclusion } from './conclusion.tsx'
 import { Links } from './links.tsx'
@@ -50,6 +51,7 @@ export function LivePanel(props: { session: LiveSession }): JSX.Element {
         <Links session={session} />
       </Show>
       <Actions session={session} />
+      <Adjustments message={session.latest('adjustments')} />
     </>
   )
 }

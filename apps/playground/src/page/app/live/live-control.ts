@@ -5,8 +5,6 @@ import { runRequests } from '../../session/kinds.ts'
 import { hasLiveServer } from '../../session/secret.ts'
 import { localizedError, RefusedError, type Request } from '../../session/session.ts'
 import { texts } from '../../texts.ts'
-import type { Notices } from '../notices.ts'
-import type { Recording } from '../recording.ts'
 import type { LiveSession, LiveSessionOptions, LiveTarget } from './live-session.ts'
 
 /** The part of the page's address that names a live run. */
@@ -15,10 +13,7 @@ interface LiveAddress {
   readonly key: string | undefined
 }
 
-export interface LiveControlOptions extends Pick<LiveSessionOptions, 'onOpened' | 'onRenumbered'> {
-  readonly recording: Recording
-  readonly notices: Notices
-}
+export type LiveControlOptions = Omit<LiveSessionOptions, 'target'>
 
 const liveOnly: ReadonlySet<Request['type']> = new Set([
   'rename',

@@ -17,6 +17,7 @@ import {
 import { withSilenceLimit } from '../../session/silence.ts'
 import { openSocket, tooLarge } from '../../session/socket.ts'
 import type { Connect } from '../../session/transport.ts'
+import type { Notices } from '../notices.ts'
 import type { Recording } from '../recording.ts'
 import { visitorId } from './visitor.ts'
 
@@ -28,6 +29,7 @@ export type LiveTarget =
 export interface LiveSessionOptions {
   readonly target: LiveTarget
   readonly recording: Recording
+  readonly notices: Notices
   /** Called when the run opens on the page. */
   readonly onOpened: () => void
   /** Called when the rows on the page get other numbers. */
@@ -147,6 +149,7 @@ export class LiveSession {
     const { recording } = this.#options
     if (message.type === 'opened') this.#open(message)
     else if (message.type === 'detached') this.#end(message)
+    else if (message.type === 'refused') this.#options.notices.show(message, 'error')
     else if (message.type === 'keyframe') record?.addKeyframe(message)
     else if (message.type === 'rows' || message.type === 'summaries' || message.type === 'nodes') {
       record?.add(message)
