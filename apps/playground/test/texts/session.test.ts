@@ -15,6 +15,8 @@ const packages = join(import.meta.dirname, '../../../..')
 function refusalsIn(folder: string): readonly string[] {
   const code = /[rR]efusal\(\s*'([\w.-]+)',\s*[`"']/g
   return globSync(`${folder}/**/*.ts`, { cwd: packages })
+    // Only the command line reads a saved history.
+    .filter((file) => !file.endsWith('judge-saved.ts'))
     .map((file) => readFileSync(join(packages, file), 'utf8'))
     .flatMap((source) => [...source.matchAll(code)])
     .map(([, translate = '']) => translate)

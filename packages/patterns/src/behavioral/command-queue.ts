@@ -16,7 +16,7 @@
  *
  * Lockstep uses it in `apps/playground/src/session/session.ts`, so that a session handles one
  * request at a time. Other users are `apps/playground/src/session/inspector.ts` and
- * `apps/playground/src/session/live.ts`.
+ * `apps/playground/src/live/clients.ts`.
  */
 
 /**

@@ -15,6 +15,7 @@
  * `CommandQueue`).
  *
  * Lockstep uses it in `apps/playground/src/server/connection.ts` for the requests of a page, in
+ * `apps/playground/src/server/live/guests.ts` for the actions of a guest, in
  * `packages/cluster/src/log/node-log.ts` for repeated log lines, and in
  * `apps/cli/src/idgen/service/id-service.ts` for ids over HTTP.
  */
