@@ -35,11 +35,17 @@ export class LiveDriver {
   /** Present between `start` and `stop`. */
   #running: AbortController | undefined
   #hasBegun = false
+  #formed: Promise<unknown> = Promise.resolve()
 
   constructor(world: LiveWorld, options: LiveDriverOptions) {
     this.#world = world
     this.#options = options
     this.#agenda = new Agenda(options.plan.factor)
+  }
+
+  /** Resolves once the cluster has its first leaders, or has been given up on. Some cannot form without every node. */
+  async formed(): Promise<void> {
+    await this.#formed
   }
 
   /** Starts the work, or goes on with it after `stop`. */
@@ -75,7 +81,9 @@ export class LiveDriver {
     const clients = clientsOf(world.lab, played)
     // They connect while the cluster elects, so that their first operations are on time.
     for (const { id } of clients) world.clients.get(id)
-    const differences = await awaitFirstRoles(world, played, members, signal)
+    const forming = awaitFirstRoles(world, played, members, signal)
+    this.#formed = forming
+    const differences = await forming
     if (signal.aborted) return
     adjustments.add(...differences)
     const speech = new ScenarioSpeech(world.lab, played)

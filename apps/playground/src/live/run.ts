@@ -252,6 +252,7 @@ export class LiveRun {
       case 'fault':
       case 'operate':
       case 'members':
+        await this.#started().driver.formed()
         this.#started().checker.beforeAction()
         this.#hasActed = true
         return this.#started().actions.handle(asked, by)

@@ -71,7 +71,9 @@ export class Playground {
    * start processes.
    */
   static async start(live = true): Promise<Playground> {
-    return Playground.on(await startServer({ host: '127.0.0.1', port: 0, page: builtPage, live }))
+    // A cluster that outlived its test would take the cores from the next one.
+    const options = { host: '127.0.0.1', port: 0, page: builtPage, live, lingerMs: 0 }
+    return Playground.on(await startServer(options))
   }
 
   /** Starts a browser for a page that is served already. `end` closes its host too. */

@@ -14,10 +14,10 @@ describe.skipIf(!findChromium())('the members of a live cluster', () => {
   afterAll(() => playground.end())
 
   test('come and go by keyboard and by menu, and a removal that would cost the majority is refused', async () => {
-    const { page, errors } = await playground.open('?experiment=raft-transfer')
+    const { page, errors } = await playground.open('')
     await drawSeldom(page)
-    await page.getByTestId('go-live').click()
-    // The simulation has a leader and a button to add a node too.
+    await page.getByTestId('way-live').click()
+    // The first page has a leader too.
     await page.getByRole('button', { name: en.rail.goSimulated }).waitFor()
     await page.locator(leader).waitFor()
     const add = page.getByTestId('add-node')

@@ -94,12 +94,10 @@ describe.skipIf(!findChromium())('the page', () => {
     'goes live in $language: the same click crashes a process',
     async (speaker) => {
       const { language, texts } = speaker
-      const { page, errors } = await playground.open(
-        `?lang=${language}&experiment=raft-leader-crash&view=workbench`,
-      )
-      await completed(page)
+      const { page, errors } = await playground.open(`?lang=${language}`)
       await drawSeldom(page)
-      await page.getByTestId('go-live').click()
+      await page.getByTestId('way-live').click()
+      await page.getByTestId('live-panel').waitFor()
       await page.locator(leader).waitFor()
       const first = await crashLeader(page, texts)
       await page.locator(`[data-node="${first}"][data-state="down"]`).waitFor()

@@ -56,7 +56,7 @@ describe.skipIf(!findChromium())('the architecture of a composed lab', () => {
     await page.getByText(en.console.runNow).waitFor()
     await page.locator('[data-group=zookeeper] [data-role=leader]').first().waitFor()
     await page.getByTestId('waterfall').getByRole('link', { name: 'zookeeper' }).waitFor()
-    await page.locator('[data-standing=holds]').waitFor()
+    await page.locator('[data-standing=provisional]').waitFor()
     expect(errors).toEqual([])
   })
 })

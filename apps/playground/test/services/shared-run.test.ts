@@ -143,10 +143,14 @@ describe('a live run on loopback', { timeout: 120_000 }, () => {
     await expect.poll(listed, { timeout: 30_000 }).toEqual([])
   })
 
-  test('ends when the connection that started it opens a simulation', async () => {
-    const { connect, listed } = await serve()
+  test('that a session started gives way once it is abandoned, and ends when that session opens a simulation', async () => {
+    const { connect, listed } = await serve({ liveRunsMax: 1 })
+    const earlier = await connect({}, 'session')
+    await earlier.ask(raft)
+    earlier.socket.close()
+    await expect.poll(listed).toMatchObject([{ viewers: 0 }])
     const tab = await connect({}, 'session')
-    await tab.ask(raft)
+    expect(await tab.ask(raft)).toMatchObject({ type: 'opened' })
     expect(await listed()).toHaveLength(1)
     const { scenario } = labNamed('raft').experiments[0] ?? labNamed('raft')
     expect(await tab.ask({ type: 'open', scenario })).toMatchObject({ world: 'simulated' })

@@ -14,12 +14,14 @@ const packages = join(import.meta.dirname, '../../../..')
 /** The codes of all refusals in the sources of a folder. */
 function refusalsIn(folder: string): readonly string[] {
   const code = /[rR]efusal\(\s*'([\w.-]+)',\s*[`"']/g
-  return globSync(`${folder}/**/*.ts`, { cwd: packages })
-    // Only the command line reads a saved history.
-    .filter((file) => !file.endsWith('judge-saved.ts'))
-    .map((file) => readFileSync(join(packages, file), 'utf8'))
-    .flatMap((source) => [...source.matchAll(code)])
-    .map(([, translate = '']) => translate)
+  return (
+    globSync(`${folder}/**/*.ts`, { cwd: packages })
+      // Only the command line reads a saved history.
+      .filter((file) => !file.endsWith('judge-saved.ts'))
+      .map((file) => readFileSync(join(packages, file), 'utf8'))
+      .flatMap((source) => [...source.matchAll(code)])
+      .map(([, translate = '']) => translate)
+  )
 }
 
 describe('in Chinese', () => {

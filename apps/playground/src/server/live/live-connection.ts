@@ -80,7 +80,8 @@ export class LiveConnection {
       )
     }
     this.#giveUpRun()
-    this.#started = runs.start(source)
+    // A program that goes live in its session may rely on closing the connection to make room.
+    this.#started = runs.start(source, this.#options.hasSession)
     this.#attach(runs, { run: this.#started, right: 'own', request, visitor: newKey() })
   }
 

@@ -18,6 +18,7 @@ export class LiveRuns {
   readonly options: LiveRunsOptions
   /** A run stays here until its processes are gone. */
   readonly #runs = new Map<string, SharedRun>()
+  readonly #givingWay = new WeakSet<SharedRun>()
   #isClosed = false
 
   constructor(options: LiveRunsOptions) {
@@ -38,10 +39,16 @@ export class LiveRuns {
     return this.#running.find((run) => run.id === id)
   }
 
-  /** Throws a `Refusal` if the server has as many runs as it takes. */
-  start(source: LiveSource): SharedRun {
+  /**
+   * Throws a `Refusal` if the server has as many runs as it takes. A run that `givesWay` ends for a new one, if nobody
+   * watches it and it has no link.
+   */
+  start(source: LiveSource, givesWay: boolean): SharedRun {
     const { labFile, lingerMs, runsMax } = this.options
     if (this.#isClosed) throw serverEnded()
+    const spare = this.#running.find((run) => this.#givingWay.has(run) && run.isAbandoned)
+    if (this.#running.length >= runsMax)
+      void spare?.end(refusal('ended', 'The live run has ended.'))
     if (this.#running.length >= runsMax) {
       throw refusal(
         'too-many.runs',
@@ -51,6 +58,7 @@ export class LiveRuns {
     }
     const run = new SharedRun({ source, labFile, lingerMs })
     this.#runs.set(run.id, run)
+    if (givesWay) this.#givingWay.add(run)
     void run.thread.exited.then(() => this.#runs.delete(run.id))
     return run
   }

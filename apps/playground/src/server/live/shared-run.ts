@@ -71,6 +71,10 @@ export class SharedRun {
     return this.#viewers.size > 1 || Object.keys(this.#keys).length > 0
   }
 
+  get isAbandoned(): boolean {
+    return this.#viewers.size === 0 && !this.isShared
+  }
+
   get card(): LiveRunCard {
     const { source } = this.#options
     const now = performance.now()
