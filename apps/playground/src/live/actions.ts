@@ -1,12 +1,13 @@
 import { faultText, outcomeText } from '@lockstep/cluster'
 import type { Fault, NodeId, WordedFact } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
+import { personId } from '@lockstep/sim'
 import { faultReport } from '@lockstep/sim/internal'
 import { faultFact, localizedMessage, translatedBy } from '../session/localized-message.ts'
 import type { FromSession, MemberChange, ToSession } from '../session/protocol.ts'
 import { parseLine } from '../session/run.ts'
 import type { LiveMembers } from './members.ts'
-import type { LivePeople } from './people.ts'
+import { isPerson, type LivePeople } from './people.ts'
 import type { LiveWorld } from './world.ts'
 
 /** Every fault is kept until the heal, for the nodes that restart. */
@@ -19,9 +20,17 @@ export class LiveActions {
   readonly #world: LiveWorld
   readonly #people: LivePeople
   readonly #members: LiveMembers | undefined
+  readonly #onAction: () => void
   #faultsSinceHeal = 0
 
-  constructor(world: LiveWorld, people: LivePeople, members: LiveMembers | undefined) {
+  /** `onAction` is called for each action that is not refused outright. */
+  constructor(
+    world: LiveWorld,
+    people: LivePeople,
+    members: LiveMembers | undefined,
+    onAction: () => void,
+  ) {
+    this.#onAction = onAction
     this.#world = world
     this.#people = people
     this.#members = members
@@ -46,7 +55,13 @@ export class LiveActions {
         n: faultsMax,
       })
     }
+    if (by !== personId && 'node' in fault && fault.node !== by && isPerson(fault.node))
+      throw refusal(
+        'forbidden.client',
+        "A guest cannot inject a fault into another person's client.",
+      )
     const applied = await this.#world.faults.apply(fault)
+    this.#onAction()
     this.#faultsSinceHeal = fault.do === 'heal' ? 0 : this.#faultsSinceHeal + 1
     this.#people.caused(by, faultReport(applied))
     return { ...faultFact(applied), text: faultText(applied) }
@@ -57,7 +72,7 @@ export class LiveActions {
     const { views, words } = lab
     const op = parseLine(lab, line, clients.get(by).client.nodes)
     this.#people.operates(by)
-    const outcome = await clients.operate(by, op)
+    const outcome = await clients.operate(by, op, this.#onAction)
     const text = outcomeText(views, op, outcome)
     const value = outcome.type === 'ok' ? [outcome.value] : []
     const what = views.reportOperation?.(op, ...value) ?? views.operation(op, ...value)
@@ -73,6 +88,7 @@ export class LiveActions {
         lab: this.#world.lab.name,
       })
     }
+    this.#onAction()
     const fact = await this.#members.change(change)
     this.#people.caused(by, faultReport(change))
     return fact

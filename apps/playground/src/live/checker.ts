@@ -96,11 +96,16 @@ export class LiveChecker {
     return this.#conclusion
   }
 
-  /** Called before a person's fault, operation or membership change. Throws a `Refusal` if it must not happen now. */
-  beforeAction(): void {
+  /** Throws a `Refusal` if no person may act now. */
+  checkMayAct(): void {
     if (this.#stage === 'concluding')
       throw refusal('concluding', 'The run is being concluded. Try again after the final verdict.')
-    if (this.#stage === 'final') this.#reopen()
+  }
+
+  /** Called when a person's fault, operation or membership change takes effect. */
+  onAction(): void {
+    if (this.#stage !== 'final') return
+    this.#reopen()
     this.#driver.start()
   }
 

@@ -9,6 +9,9 @@ import type { LiveFeed } from './feed.ts'
 /** The checkers need the whole history, so a run takes no more operations than this, beside its final reads. */
 const operationsMax = 100_000
 
+/** The operations of one client that may wait behind the one in flight. */
+const waitingMax = 5
+
 /** The connection details of a live cluster. */
 export interface ClusterAccess {
   readonly cluster: Cluster
@@ -31,6 +34,8 @@ interface Member {
   readonly client: ClusterClient
   readonly record: Recorder
   readonly operations: CommandQueue
+  /** The operations that wait for their turn. One that is taken out never begins. */
+  readonly waiting: Set<object>
 }
 
 /** The clients of a live run, and the history of them all. Each connects when it is first used. */
@@ -77,20 +82,36 @@ export class LiveClients {
     return this.#member(id)
   }
 
-  /** Runs an operation after the client's earlier ones. Throws a `Refusal` if the history is full. */
-  async operate(id: NodeId, op: unknown): Promise<Outcome> {
+  /** Runs an operation after the client's earlier ones. `onAccepted` is called unless it throws a `Refusal` at once. */
+  async operate(id: NodeId, op: unknown, onAccepted: () => void): Promise<Outcome> {
     if (this.isFull) {
       throw refusal('history-full', 'A live run takes {n} operations. Start another one.', {
         n: operationsMax,
       })
     }
-    const { client, record, operations } = this.#member(id)
+    const { client, record, operations, waiting } = this.#member(id)
+    if (waiting.size >= waitingMax) {
+      throw refusal('too-many.waiting', '{n} operations of this client are waiting already.', {
+        n: waitingMax,
+      })
+    }
+    onAccepted()
+    const ticket = {}
+    waiting.add(ticket)
     const invoke = (begun: unknown): number => {
       const number = record.invoke(begun)
       this.#alone.add(number)
       return number
     }
-    return operations.run(() => client.operate(op, { ...record, invoke }))
+    return operations.run(() => {
+      if (waiting.delete(ticket)) return client.operate(op, { ...record, invoke })
+      throw refusal('dropped', 'The operation was not sent, because the run is being concluded.')
+    })
+  }
+
+  /** Refuses the operations that have not begun. They would run into the final reads. */
+  dropWaiting(): void {
+    for (const { waiting } of this.#members.values()) waiting.clear()
   }
 
   /**
@@ -121,9 +142,10 @@ export class LiveClients {
     for (const { client } of this.#members.values()) client.setNodes(this.#options.cluster.urls)
   }
 
-  /** Disconnects a client for good, once its operations have ended. */
+  /** Disconnects a client for good, once its operation in flight has ended. */
   async dismiss(id: NodeId): Promise<void> {
     const member = this.#members.get(id)
+    member?.waiting.clear()
     member?.client.heal()
     await member?.operations.idle()
     this.#members.delete(id)
@@ -148,7 +170,12 @@ export class LiveClients {
       dilation,
       onExchange: (exchange) => feed.exchange(id, exchange),
     })
-    const member = { client, record: this.history.recorder(id), operations: new CommandQueue() }
+    const member = {
+      client,
+      record: this.history.recorder(id),
+      operations: new CommandQueue(),
+      waiting: new Set<object>(),
+    }
     this.#members.set(id, member)
     onJoin(id)
     return member

@@ -96,6 +96,7 @@ export class LiveDriver {
       onAdjustment: (adjustment) => adjustments.add(adjustment),
     })
     faults.plan()
+    this.#agenda.skipTo(leadInMs(played))
     for (const client of clients) this.#add(client)
     this.#resume()
     await this.#untilPlayed(played, faults)
@@ -135,4 +136,10 @@ export class LiveDriver {
     this.#sessions.set(id, count)
     return this.#world.clients.history.recorder(count === 1 ? id : `${id}.s${count}`)
   }
+}
+
+/** A load waits for its simulated cluster to form. A live one has formed already, so the idle start is left out. */
+function leadInMs({ load, work, hand, faults, healMs }: ResolvedScenario): Milliseconds {
+  if (load === undefined || work.script.length > 0) return 0
+  return Math.min(load.fromMs, healMs, ...faults.map(({ at }) => at), ...hand.map(([at]) => at))
 }

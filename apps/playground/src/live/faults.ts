@@ -110,7 +110,8 @@ export class LiveFaults {
 
   async #inject(fault: Fault): Promise<Undo> {
     if (isLiveLinkFault(fault)) {
-      await this.#links.add(fault)
+      // A busy node may take long to confirm it, and the event must have the time of its rows.
+      void this.#links.add(fault)
       return async () => fault.do !== 'mend' && this.#links.remove(fault)
     }
     const undos =

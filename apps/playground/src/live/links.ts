@@ -51,11 +51,11 @@ export class LiveLinks {
     return this.update()
   }
 
-  /** Ends the very fault that was added. Resolves with whether it was in force. */
-  async remove(fault: LiveLinkFault): Promise<boolean> {
+  /** Ends the very fault that was added. Returns whether it was in force. */
+  remove(fault: LiveLinkFault): boolean {
     if (!this.#faults.includes(fault)) return false
     this.#faults = this.#faults.filter((other) => other !== fault)
-    await this.update()
+    void this.update()
     return true
   }
 

@@ -143,6 +143,11 @@ export class LivePeople {
   }
 }
 
+/** Whether a client is the host's or a guest's. */
+export function isPerson(id: NodeId): boolean {
+  return id === personId || guestNumber(id) !== undefined
+}
+
 function guestNumber(id: NodeId): string | undefined {
   return /^g(\d+)$/.exec(id)?.[1]
 }

@@ -225,7 +225,10 @@ export class LiveRun {
         labFile: this.#options.labFile,
         signal: this.#shutdown.signal,
       }),
-      actions: new LiveActions(world, this.#people, members),
+      actions: new LiveActions(world, this.#people, members, () => {
+        this.#hasActed = true
+        this.#started().checker.onAction()
+      }),
     }
   }
 
@@ -253,8 +256,7 @@ export class LiveRun {
       case 'operate':
       case 'members':
         await this.#started().driver.formed()
-        this.#started().checker.beforeAction()
-        this.#hasActed = true
+        this.#started().checker.checkMayAct()
         return this.#started().actions.handle(asked, by)
       case 'conclude':
       case 'save-history':

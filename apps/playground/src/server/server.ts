@@ -89,7 +89,14 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const port = await listen(http, options)
   const reachable = networkOrigins(host, port)
   const runs: LiveRuns | undefined = live
-    ? new LiveRuns({ labFile, secret, runsMax, lingerMs, origins: reachable })
+    ? new LiveRuns({
+        labFile,
+        secret,
+        runsMax,
+        lingerMs,
+        origins: reachable,
+        proxies: allowedHosts,
+      })
     : undefined
   const origins = new OriginPolicy(host, allowedHosts)
   const sockets = new Sockets(http, { live, labFile, sessionsMax, origins, runs })

@@ -279,10 +279,14 @@ interface Attached {
   readonly right: Right
   readonly lab: LabCard
   readonly experiment?: string
+  /** The scenario that the run was started from. */
+  readonly source?: Scenario
   /** How long the run outlives its last page. */
   readonly lingerMs: Milliseconds
   /** For the owner: the origins under which other machines may reach the server. */
   readonly origins?: readonly string[]
+  /** For the owner: the host names of proxies in front of the server. */
+  readonly proxies?: readonly string[]
 }
 
 /**

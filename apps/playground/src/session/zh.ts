@@ -64,6 +64,9 @@ export const sessionZh: Sentences = {
   'too-many.requests': '这个页面有 {n} 个请求正在等待，请等它们完成。',
   'too-many.faults': '上次恢复之后已经注入了 {n} 个故障，达到上限。请先恢复所有故障。',
   'too-long.line': '访客的一个操作最多 {n} 个字符。',
+  'too-many.waiting': '这个客户端已有 {n} 个操作在等待。',
+  dropped: '正在给出最终结论，这个操作没有发送。',
+  'forbidden.client': '访客不能对别人的客户端注入故障。',
   'too-fast': '每位访客每秒最多操作 {n} 次，请稍候。',
   'bad-name': '名字应有 1 到 {n} 个字符，且不能含控制字符。',
   'forbidden.start':

@@ -34,6 +34,8 @@ export const liveVerdict = {
   },
   outside:
     'Outside clients are not in the history. If they change data that the page’s clients read, a violation may be theirs.',
+  missed: (by: string | undefined) =>
+    `The lesson's simulation ends in a violation${by === undefined ? '' : ` of “${by}”`}, and this run shows none. Either that check is off in a live run, or the real timing missed its moment.`,
   forgotten: 'This page no longer holds the events of that moment.',
   figuresNote:
     'Measured on this server’s processes, from the first request to the latest response. Latency counts from the request.',

@@ -35,6 +35,8 @@ export const live = {
   copyFailed: 'The browser refused to copy. The link is selected: copy it yourself.',
   localOnly:
     'These links work only on this machine. For a class, start the server with “lockstep play --host 0.0.0.0”.',
+  behindProxy: (host: string) =>
+    `These links work only on this machine. For links that others can use, open the page at ${host}, with the same #secret=….`,
   actions: 'Who did what',
   noActions: 'Nobody has acted yet.',
   showMoment: 'Pause at this moment',

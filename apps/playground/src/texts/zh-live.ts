@@ -30,6 +30,8 @@ export const liveZh: typeof live = {
   copied: '已复制链接。',
   copyFailed: '浏览器拒绝复制。链接已选中，请自行复制。',
   localOnly: '这些链接只在本机有效。用于课堂时，请用“lockstep play --host 0.0.0.0”启动服务器。',
+  behindProxy: (host) =>
+    `这些链接只在本机有效。要得到别人能用的链接，请通过 ${host} 打开页面，并带上同样的 #secret=…。`,
   actions: '谁做了什么',
   noActions: '还没有人操作。',
   showMoment: '暂停在这一时刻',

@@ -83,6 +83,10 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
     expect(verdicts).toEqual([0, 1, 2].map(() => ['holds', verdicts[0]?.[1]]))
     await owner.getByTestId('end-live').dblclick()
     await viewer.getByText('The host has ended the live run.').waitFor()
+    // Although it was reloaded, the page returns to the experiment, and not to a lesson.
+    await owner.getByTestId('go-live').click()
+    await owner.waitForURL(/view=workbench#\w{8}\./)
+    expect(owner.url()).not.toContain('experiment=')
     expect(errors).toEqual([])
   })
 

@@ -21,9 +21,15 @@ test.for(['张三', '<b>{@by}</b>', '👩‍💻 Ana', '𠮷'.repeat(24)])('%s i
   expect(checkedName(` ${name}\n`)).toBe(name)
 })
 
-test.for(['', '  ', 'a\nb', 'a\u202eb', 'x'.repeat(25), `a${'\u0301'.repeat(9)}`])(
-  '%j is no name',
-  (name) => {
-    expect(() => checkedName(name)).toThrow(expect.objectContaining({ code: 'bad-name' }))
-  },
-)
+test.for([
+  '',
+  '  ',
+  '\u3164',
+  '\u200d',
+  'a\nb',
+  'a\u202eb',
+  'x'.repeat(25),
+  `a${'\u0301'.repeat(9)}`,
+])('%j is no name', (name) => {
+  expect(() => checkedName(name)).toThrow(expect.objectContaining({ code: 'bad-name' }))
+})

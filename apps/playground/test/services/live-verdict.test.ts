@@ -46,9 +46,20 @@ describe('the verdict of a live run', { timeout: 140_000 }, () => {
     await operate(page, 'get /票', '二')
     for (const node of ['n1', 'n2']) await inject(page, { do: 'crash', node })
 
+    // Without a majority the first of these stays in flight, and the others wait behind it.
+    const queued = Array.from({ length: 8 }, () =>
+      page.ask({ type: 'operate', at: 0, line: 'set /票 二' }),
+    )
+    expect(await page.answer(queued.at(-1) ?? 0)).toMatchObject({ code: 'too-many' })
+
     const concluded = conclude(page)
     expect(await inject(page, { do: 'crash', node: 'n3' })).toMatchObject({ code: 'concluding' })
     const final = await concluded
+    expect(await page.answer(queued[4] ?? 0)).toMatchObject({ code: 'dropped' })
+    // A request that is refused leaves the verdict final.
+    await page.answer(page.ask({ type: 'operate', at: 0, line: 'gte /票' }))
+    await inject(page, { do: 'crash', node: 'n9' })
+    expect(page.judged).toBe(final)
     expect(final.verdict.is).toBe('holds')
     expect(final.verdicts.at(-1)).toMatchObject({ rule: 'liveness', fact: { say: 'live' } })
     expect(final.live?.off).toContain('invariants')

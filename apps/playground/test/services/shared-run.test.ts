@@ -74,6 +74,8 @@ describe('a live run of a server with a secret', { timeout: 120_000 }, () => {
     })
     const long = { type: 'operate', at: 0, line: `put q ${'7'.repeat(300)}` } as const
     expect(await guest.ask(long)).toMatchObject({ code: 'too-long' })
+    const pause = { do: 'pause', node: 'you' } as const
+    expect(await guest.ask({ ...crash, fault: pause })).toMatchObject({ code: 'forbidden' })
     const cut = { do: 'cut', from: 'n1', to: 'nobody' } as const
     expect(await guest.ask({ ...crash, fault: cut })).toMatchObject({ type: 'refused' })
     expect(await guest.ask(crash)).toMatchObject({ type: 'done' })

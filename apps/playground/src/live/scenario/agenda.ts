@@ -35,6 +35,11 @@ export class Agenda {
     return new Promise((resolve) => this.at(this.now() + ms, resolve))
   }
 
+  /** Sets the paused clock. */
+  skipTo(atMs: Milliseconds): void {
+    this.#pausedAtMs = atMs
+  }
+
   resume(): void {
     this.#zeroMs ??= performance.now() - this.#pausedAtMs * this.#factor
     this.#arm()

@@ -23,6 +23,7 @@ export interface ConclusionOptions {
 export async function healAndReadBack(options: ConclusionOptions): Promise<number> {
   const { world, scenario, signal, onProgress } = options
   const { clients, faults } = world
+  clients.dropWaiting()
   onProgress({ step: 'healing' })
   recordPhase(world, 'heal')
   await faults.apply({ do: 'heal' })

@@ -65,7 +65,8 @@ export async function judgeSaved(
   })
   for (const check of header.checks) await log.check(events, check)
   const history = historyAt(events, log.last)
-  return { lab: lab.name, verdict: log.verdict, notes: notesOf(lab, log), history }
+  const verdict = { ...log.verdict, text: log.verdict.text.replace(/\.$/, '') }
+  return { lab: lab.name, verdict, notes: notesOf(lab, log), history }
 }
 
 function notesOf(lab: Lab, { verdict, verdicts, last }: VerdictLog): readonly string[] {

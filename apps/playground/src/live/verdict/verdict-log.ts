@@ -62,7 +62,10 @@ export class VerdictLog {
       if (verdict.is === 'violated') this.#violations.set(verdict.rule ?? '', verdict)
     if (this.#violations.size > before) this.#decisive.push(check)
     this.#last = check
-    this.#verdicts = found
+    // Before the first response, nothing has been shown to hold.
+    const firstResponse = history.findIndex(({ type }) => type === 'ok')
+    const hasEvidence = firstResponse >= 0 && firstResponse < check.events
+    this.#verdicts = found.filter(({ is }) => hasEvidence || is !== 'holds')
   }
 }
 

@@ -1,7 +1,7 @@
 import { type Accessor, createEffect, on, onCleanup } from 'solid-js'
 import { takeSecret } from '../session/secret.ts'
 import { texts } from '../texts.ts'
-import { type Address, homeAddress, readAddress, writeAddress } from './address.ts'
+import { type Address, homeAddress, playsRecordings, readAddress, writeAddress } from './address.ts'
 import type { App } from './context.ts'
 import { isEdited } from './scenarios.ts'
 
@@ -56,6 +56,9 @@ export function syncAddress(app: App, isOpening: Accessor<boolean>): (target: Ad
   const write = (): void => {
     if (isOpening() || model.isSwitching()) return
     const address = currentAddress(app)
+    // An address that could not be opened stays, so that a reload tries it again.
+    const needsRun = address.screen !== 'home' && !playsRecordings(address.screen)
+    if (needsRun && (model.run() ?? model.traced() ?? address.live) === undefined) return
     const url = writeAddress(new URL(location.href), address)
     if (model.player.playing() && historyKeyOf(address) === shown) return
     const isNew = shown !== undefined && historyKeyOf(address) !== shown

@@ -1,18 +1,16 @@
 import type { LiveSource } from '../../session/live-protocol.ts'
 import { texts } from '../texts.ts'
 import type { App } from './context.ts'
-import { openExperiment } from './scenarios.ts'
 
 /** Runs the same code as OS processes, and shows the run in the workbench. */
 export async function goLive({ model, view }: App, source: LiveSource): Promise<void> {
   if (await model.live.start(source)) view.setScreen('workbench')
 }
 
-/** Leaves a live run for the simulation that it came from. The owner ends it, unless others may be using it. */
+/** Leaves a live run for the simulation that it came from, or its lab's new experiment. The owner ends it, unless others may be using it. */
 export async function returnToSimulation({ model }: App): Promise<void> {
-  const { source } = model.live
   const session = model.live.session()
-  const lab = model.run()?.header.scenario.lab
+  const lab = model.run()?.header.scenario.lab ?? ''
   if (session?.isOwner === true && session.ended() === undefined) {
     const hasLinks = Object.keys(session.latest('links')?.keys ?? {}).length > 0
     const isShared = hasLinks || (session.latest('audience')?.viewers ?? 1) > 1
@@ -21,7 +19,7 @@ export async function returnToSimulation({ model }: App): Promise<void> {
   }
   const cards = await model.cardsWith(undefined)
   if (cards === undefined || model.live.session() !== session) return
-  const lesson = cards.find(({ id }) => id === session?.latest('attached')?.experiment)
-  if (source !== undefined && 'scenario' in source) await model.open(source.scenario, lesson)
-  else await openExperiment(model, lesson ?? cards.find(({ area }) => area === lab) ?? cards[0])
+  const { source, experiment } = session?.latest('attached') ?? {}
+  const lesson = cards.find(({ id }) => id === experiment)
+  await (source === undefined ? model.openNew(lab) : model.open(source, lesson))
 }

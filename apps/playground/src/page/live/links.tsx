@@ -18,6 +18,10 @@ export function Links(props: { session: LiveSession }): JSX.Element {
     const live = props.session.latest('attached')?.run
     return key && writeAddress(base(), { ...homeAddress, live, key }).href
   }
+  const advice = (): string => {
+    const [proxy] = props.session.latest('attached')?.proxies ?? []
+    return proxy === undefined ? liveTexts.localOnly : liveTexts.behindProxy(proxy)
+  }
   return (
     <Collapsible name="live-links" title={liveTexts.share}>
       <div class="live-links">
@@ -25,7 +29,7 @@ export function Links(props: { session: LiveSession }): JSX.Element {
           {(right) => <LinkRow right={right} url={urlOf(keys()[right])} />}
         </For>
         <Show when={Object.keys(keys()).length > 0 && isLoopback(base().hostname)}>
-          <p class="meta">{liveTexts.localOnly}</p>
+          <p class="meta">{advice()}</p>
         </Show>
       </div>
     </Collapsible>

@@ -37,11 +37,16 @@ export function VerdictPanel(): JSX.Element {
               }
             >
               {(live) => (
-                <p class="meta">
-                  {liveVerdictTexts.examined(live().operations)}
-                  <br />
-                  {liveVerdictTexts.stage[live().stage]}
-                </p>
+                <>
+                  <p class="meta">
+                    {liveVerdictTexts.examined(live().operations)}
+                    <br />
+                    {liveVerdictTexts.stage[live().stage]}
+                  </p>
+                  <Show when={live().stage === 'final' && current().verdict.is === 'holds'}>
+                    <MissedViolation />
+                  </Show>
+                </>
               )}
             </Show>
             <Show when={current().verdict.is === 'violated'}>
@@ -137,7 +142,11 @@ function VerdictText(props: { verdict: Verdict; main?: boolean }): JSX.Element {
       data-verdict={props.verdict.is}
     >
       {translateFact(model.run(), props.verdict)}
-      <Show when={props.verdict.is !== 'holds' ? props.verdict : undefined}>
+      <Show
+        when={
+          props.verdict.is !== 'holds' && props.verdict.by !== 'nobody' ? props.verdict : undefined
+        }
+      >
         {(broken) => (
           <span class="meta">{texts.verdict.by(translateName('checker', broken().by))}</span>
         )}
@@ -158,4 +167,24 @@ function Expectation(props: { is: Verdict['is'] }): JSX.Element {
     return texts.verdict.unexpected(texts.verdict[expect].toLowerCase())
   }
   return <Show when={text()}>{(current) => <p class="meta">{current()}</p>}</Show>
+}
+
+/** Says that a live run holds although its lesson, or its broken rule, should end in a violation. */
+function MissedViolation(): JSX.Element {
+  const { model } = useApp()
+  const text = (): string | undefined => {
+    const id = model.live.session()?.latest('attached')?.experiment
+    const { is, by } = model.catalogue()?.experiments.find((card) => card.id === id)?.expect ?? {}
+    if (is !== 'violated') return flawsOf(model).length > 0 ? texts.verdict.unnoticed : undefined
+    return liveVerdictTexts.missed(by && translateName('checker', by))
+  }
+  return (
+    <Show when={text()}>
+      {(current) => (
+        <p class="purpose" data-testid="missed">
+          {current()}
+        </p>
+      )}
+    </Show>
+  )
 }

@@ -6,6 +6,12 @@ import { connectWorker } from './worker-port.ts'
 
 const opensRun: ReadonlySet<ToSession['type']> = new Set(['open', 'new', 'trace'])
 
+const runsHere = { text: 'Simulations run in this page.', zh: '模拟将在本页面中运行。' }
+const builtInOnly = {
+  text: 'The built-in labs run in this page, but the lab that the server adds runs only there. Reload later.',
+  zh: '内置的实验室可以在本页面中运行，但服务器添加的实验室只能在服务器上运行，请稍后刷新。',
+}
+
 /** A session of the server. What the server does not take runs in a worker of this page. */
 export const connectServer: Connect = (listener) => new ServerSession(listener)
 
@@ -98,12 +104,15 @@ class ServerSession implements Transport {
     const why = this.#standing === 'connecting' ? await whyRefused(true) : undefined
     if (why === undefined || this.#standing === 'closed') return this.#fail()
     this.#standing = 'refused'
+    // A server with a lab of the user's own has no stored lessons.
+    const hasOwnLab = !('lessons' in document.documentElement.dataset)
+    const { text, zh } = hasOwnLab ? builtInOnly : runsHere
     this.#listener.message({
       type: 'refused',
       request: 0,
-      code: 'runs-here',
-      text: `${why.text} Simulations run in this page.`,
-      zh: `${why.zh}模拟将在本页面中运行。`,
+      code: hasOwnLab ? 'built-in-only' : 'runs-here',
+      text: `${why.text} ${text}`,
+      zh: `${why.zh}${zh}`,
     })
     this.#startWorker()
   }

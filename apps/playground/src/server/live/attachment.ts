@@ -47,7 +47,8 @@ const guestBacklogBytes = 1024 * 1024
 /** Requests of one page that wait for the run's thread. */
 const pendingMax = 32
 
-export interface AttachmentOptions extends Pick<LiveRunsOptions, 'lingerMs' | 'origins'> {
+export interface AttachmentOptions
+  extends Pick<LiveRunsOptions, 'lingerMs' | 'origins' | 'proxies'> {
   readonly run: SharedRun
   readonly right: Right
   readonly visitor: string
@@ -77,7 +78,7 @@ export class Attachment implements Viewer {
   }
 
   open({ opened, lab }: Opening): void {
-    const { run, right, request, visitor, outlet, lingerMs, origins } = this.#options
+    const { run, right, request, visitor, outlet, lingerMs, origins, proxies } = this.#options
     const { id, experiment } = run.card
     const isOwner = right === 'own'
     this.#send({
@@ -87,7 +88,8 @@ export class Attachment implements Viewer {
       lab,
       lingerMs,
       ...(experiment !== undefined && { experiment }),
-      ...(isOwner && { origins }),
+      ...('scenario' in run.source && { source: run.source.scenario }),
+      ...(isOwner && { origins, proxies }),
     })
     this.#send({ ...opened, request })
     if (right !== 'watch') this.#identify(isOwner ? personId : run.guests.idOf(visitor))

@@ -55,7 +55,8 @@ export function checkedName(given: string): string {
   const n = liveLimits.nameLength
   // The zero-width joiner is part of many emoji.
   const hasControls = /[\p{C}\p{Zl}\p{Zp}]|\p{M}{4}/u.test(name.replaceAll('\u200d', ''))
-  if (name !== '' && Array.from(name).length <= n && !hasControls) return name
+  const isVisible = /[^\s\p{M}\p{Default_Ignorable_Code_Point}]/u.test(name)
+  if (isVisible && Array.from(name).length <= n && !hasControls) return name
   throw refusal('bad-name', 'A name has 1 to {n} characters, and no control characters.', { n })
 }
 

@@ -103,7 +103,7 @@ export class LiveConnection {
   }
 
   #attach(
-    { options: { lingerMs, origins } }: LiveRuns,
+    { options: { lingerMs, origins, proxies } }: LiveRuns,
     to: { run: SharedRun; right: Right; request: number; visitor: string },
   ): void {
     const { outlet, send, hasSession } = this.#options
@@ -111,6 +111,7 @@ export class LiveConnection {
       ...to,
       lingerMs,
       origins,
+      proxies,
       outlet,
       send,
       getsWholeHistory: hasSession,

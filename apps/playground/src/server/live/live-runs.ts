@@ -11,6 +11,8 @@ export interface LiveRunsOptions {
   readonly lingerMs: Milliseconds
   /** The origins under which other machines may reach the server. */
   readonly origins: readonly string[]
+  /** The host names of proxies in front of it. */
+  readonly proxies: readonly string[]
 }
 
 /** The live runs of a server. */

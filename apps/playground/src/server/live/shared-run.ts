@@ -8,6 +8,7 @@ import {
   type LinkRight,
   liveLimits,
   type LiveRunCard,
+  type LiveSource,
   type Right,
 } from '../../session/live-protocol.ts'
 import { errorResponse, type Refused } from '../../session/localized-message.ts'
@@ -60,6 +61,10 @@ export class SharedRun {
     this.thread = new RunThread({ source, labFile }, (event) => this.#onEvent(event))
     void this.thread.exited.then(() => this.end(ended()))
     this.#publish({ type: 'links', keys: this.#keys })
+  }
+
+  get source(): LiveSource {
+    return this.#options.source
   }
 
   get isEnded(): boolean {

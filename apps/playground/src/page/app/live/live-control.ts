@@ -34,8 +34,6 @@ export class LiveControl {
   readonly session: Accessor<LiveSession | undefined>
   /** The live run that the page shows, or has been asked to show. */
   readonly address: Accessor<LiveAddress | undefined>
-  /** What the shown run was started from, if this page started it. */
-  source: LiveSource | undefined
   readonly #options: LiveControlOptions
   readonly #refusal: Accessor<LocalizedMessage | undefined>
   readonly #setSession: Setter<LiveSession | undefined>
@@ -62,9 +60,7 @@ export class LiveControl {
     if (hasLiveServer()) this.#options.notices.show(texts.stage.liveRequested)
     const problem = await this.#connect({ source })
     if (problem !== undefined) this.#options.notices.show(problem, 'error')
-    const isShown = problem === undefined && this.session() !== undefined
-    if (isShown) this.source = source
-    return isShown
+    return problem === undefined && this.session() !== undefined
   }
 
   async attach(live: string, key: string | undefined): Promise<void> {
@@ -82,7 +78,6 @@ export class LiveControl {
     this.#pending = undefined
     if (this.address() === undefined) return
     this.session()?.close()
-    this.source = undefined
     batch(() => {
       this.#setSession(undefined)
       this.#setAddress(undefined)
