@@ -1,10 +1,11 @@
 import type { Exchange } from '@lockstep/cluster'
 import type { HostEvent } from '@lockstep/host'
-import type { Fact, NodeId, TraceEvent } from '@lockstep/process'
+import { dropReasons, type Fact, type NodeId, type TraceEvent } from '@lockstep/process'
 import type { Lab } from '@lockstep/sim'
 import { RowsBuilder } from '../session/rows.ts'
 import type { Send } from '../session/run.ts'
 import { microseconds } from './clock.ts'
+import { LostMessages } from './lost-messages.ts'
 import { LiveTrace } from './trace.ts'
 
 /** How long the trace waits for a send event that is reported late. */
@@ -32,6 +33,7 @@ export class LiveFeed {
   readonly #rows: RowsBuilder
   readonly #trace: LiveTrace
   readonly #events = new Map<number, TraceEvent>()
+  readonly #lost = new LostMessages()
   readonly #killedAt = new Map<NodeId, number>()
   readonly #notes: (Note & { readonly at: number })[] = []
 
@@ -104,6 +106,9 @@ export class LiveFeed {
 
   /** Sends the rows from before an instant, in microseconds since 1970. Returns the instant that they reach. */
   flush(until: number): number {
+    const reason = dropReasons.indexOf('receiver-down')
+    for (const { node, peer, name, value } of this.#lost.take(until - this.startedAt))
+      this.record({ kind: 'drop', node, peer, name, value: reason, data: value })
     const flushed = this.#trace.flush(until, microseconds() - sendTimeoutMs * 1000)
     if (this.#rows.length > 0) this.send({ type: 'rows', rows: this.#rows.take() })
     return flushed
@@ -115,6 +120,7 @@ export class LiveFeed {
     this.#rows.add(event, isFree ? this.#notes.shift() : undefined)
     if (event.kind === 'mark') this.marks.set(event.name, (this.marks.get(event.name) ?? 0) + 1)
     for (const observe of this.observers) observe(event)
+    this.#lost.observe(event)
     this.#events.set(event.row, event)
     this.#events.delete(event.row - eventsMax)
   }

@@ -16,8 +16,11 @@ export function RunFacts(): JSX.Element {
         <dl class="facts">
           <dt>{texts.rail.steps}</dt>
           <dd>{texts.count(judged()?.steps ?? model.recording.progress()?.steps ?? 0)}</dd>
-          <dt>{texts.rail.messages}</dt>
-          <dd>{texts.count(model.run()?.flights.all.length ?? 0)}</dd>
+          {/* A page that lacks the beginning of a live run cannot count them. */}
+          <Show when={model.run()?.start === 0}>
+            <dt>{texts.rail.messages}</dt>
+            <dd>{texts.count(model.run()?.flights.all.length ?? 0)}</dd>
+          </Show>
           <dt>{texts.rail.length}</dt>
           <dd>{texts.duration(judged()?.end ?? model.run()?.trace.end ?? 0)}</dd>
           <Show when={model.run()?.header.world === 'simulated'}>
