@@ -4,7 +4,7 @@ import { preferredLanguage } from './app/preferred-language.ts'
 import { preconnect } from './session/preconnect.ts'
 import { whenIdle } from './session/idle.ts'
 import { takeSecret } from './session/secret.ts'
-import { connectServer } from './session/server-session.ts'
+import { connectServer } from './session/connect-server.ts'
 import { connectWorker } from './session/worker-port.ts'
 import { lessonsIn, type LoadLesson } from './stored/load.ts'
 

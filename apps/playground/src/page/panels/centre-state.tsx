@@ -2,7 +2,7 @@ import { createEffect, createSignal, type JSX, Match, on, onCleanup, Switch } fr
 import type { LocalizedMessage } from '../../session/protocol.ts'
 import { useApp } from '../app/context.ts'
 import { Link } from '../parts/link.tsx'
-import { connectServer } from '../session/server-session.ts'
+import { connectServer } from '../session/connect-server.ts'
 import { connectWorker } from '../session/worker-port.ts'
 import { texts, translateMessage } from '../texts.ts'
 

@@ -1,7 +1,7 @@
 import type { FromSession, LocalizedMessage, ToSession } from '../../session/protocol.ts'
 import { runMessages, runRequests } from './kinds.ts'
 import { openSocket, tooLarge } from './socket.ts'
-import type { Connect, Listener, Transport } from './transport.ts'
+import type { Listener, Transport } from './transport.ts'
 import { connectWorker } from './worker-port.ts'
 
 const opensRun: ReadonlySet<ToSession['type']> = new Set(['open', 'new', 'trace'])
@@ -11,9 +11,6 @@ const builtInOnly = {
   text: 'The built-in labs run in this page, but the lab that the server adds runs only there. Reload later.',
   zh: '内置的实验室可以在本页面中运行，但服务器添加的实验室只能在服务器上运行，请稍后刷新。',
 }
-
-/** A session of the server. What the server does not take runs in a worker of this page. */
-export const connectServer: Connect = (listener) => new ServerSession(listener)
 
 /** Why the server has refused a WebSocket, in words; `undefined` if it does not answer at all. */
 export async function whyRefused(hasSession: boolean): Promise<LocalizedMessage | undefined> {
@@ -36,7 +33,8 @@ export async function whyRefused(hasSession: boolean): Promise<LocalizedMessage 
   }
 }
 
-class ServerSession implements Transport {
+/** A session of the server. What the server does not take runs in a worker of this page. */
+export class ServerSession implements Transport {
   readonly #listener: Listener
   readonly #socket: Transport
   #worker: Transport | undefined
