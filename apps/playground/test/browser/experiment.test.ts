@@ -240,7 +240,10 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
     ask(async (user, page) => {
       await user.type('Duration', '3000')
       await user.press('Compare with a copy')
+      const differences = page.getByTestId('differences')
+      await differences.waitFor()
       await user.type('Delay, one way', '20')
+      await differences.getByText('A → B: Delay, one way 1 ms → 20 ms').waitFor()
       await user.press('Vary one setting')
       await user.type('Seeds', '1')
       await user.varied('Answers per second')
