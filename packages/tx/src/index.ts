@@ -18,6 +18,7 @@ export type {
   LeaseState,
   Remembered,
 } from './core/decision-log.ts'
+export { carryFencingToken, fencingTokenOf } from './core/fencing-tokens.ts'
 export type { GlobalTransaction } from './core/global-transaction.ts'
 export type { TxObserver } from './core/observer.ts'
 export type { Recovered } from './core/recovery.ts'

@@ -140,7 +140,7 @@ export class Participants<All extends Resources, In extends Mode>
       timeoutMs: this.#timeoutMs,
       lifetime: deadline,
       isDetached: this.#joined !== undefined,
-      passedOn: { mode: this.mode, hops: this.#joined?.hops ?? 0, deadline },
+      passedOn: { mode: this.mode, hops: this.#joined?.hops ?? 0, deadline, transaction: this },
       // Few resources read the signal, and it is made on demand.
       get signal() {
         return deadline.signal

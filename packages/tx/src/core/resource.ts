@@ -22,6 +22,8 @@ export interface BranchKey {
 
 /** The transaction context that propagates from one service to the next. */
 interface PropagatedContext {
+  /** The key of its fencing tokens. */
+  readonly transaction?: object
   readonly mode: Mode
   /** The number of services between the coordinator and this process, with this one. */
   readonly hops: number

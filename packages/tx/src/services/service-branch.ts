@@ -1,5 +1,6 @@
 import type { AbortSignal, Clock } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
+import { carriedTokens } from '../core/fencing-tokens.ts'
 import { randomId } from '../core/jitter.ts'
 import type { Branch, BranchEnd, BranchOptions } from '../core/resource.ts'
 import { transactionOf } from '../core/transaction-id.ts'
@@ -118,14 +119,16 @@ export class ServiceBranch<Session> implements Branch<Session> {
 
   #join(): Join {
     const { passedOn: propagated, timeoutMs } = this.#options
-    const { mode = 'xa', hops = 0, deadline } = propagated ?? {}
+    const { mode = 'xa', hops = 0, deadline, transaction } = propagated ?? {}
     if (hops >= hopsMax)
       throw new TxError(
         'invalid-option',
         `a transaction can pass through ${hopsMax} services in a row`,
       )
     const ms = Math.ceil(deadline?.leftMs ?? timeoutMs)
-    return { tx: this.#tx, mode, ms, hops: hops + 1, call: randomId(this.#context.clock) }
+    const tokens = transaction && carriedTokens.get(transaction)
+    const call = randomId(this.#context.clock)
+    return { tx: this.#tx, mode, ms, hops: hops + 1, call, ...(tokens && { tokens: [...tokens] }) }
   }
 
   #voteIn(vote: string | undefined, token: string): Vote | undefined {

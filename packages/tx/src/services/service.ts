@@ -22,6 +22,7 @@ import { endsWithin, guardedObserver, messageOf, option } from '@lockstep/proces
 import { warn } from '@lockstep/process/internal'
 import { asCurrent } from '../core/current.ts'
 import type { DecidedBranch } from '../core/decision-log.ts'
+import { carriedTokens } from '../core/fencing-tokens.ts'
 import { type GlobalTransaction, Participants } from '../core/global-transaction.ts'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import type { TxObserver } from '../core/observer.ts'
@@ -176,7 +177,7 @@ export class Service<All extends Resources> {
   }
 
   async #prepare<Value>(
-    { tx, mode, ms, hops }: Join,
+    { tx, mode, ms, hops, tokens }: Join,
     request: IncomingRequest,
     requestVote: RequestVote,
     work: (transaction: JoinedTransaction<All>) => Promise<Value>,
@@ -188,6 +189,7 @@ export class Service<All extends Resources> {
     const deadline = deadlineOf(clock, timeoutMs)
     const joined = { hops, nameOf: (resource: string) => drawBranchName(name, resource, clock) }
     const participants = new Participants(tx, resources, { mode, timeoutMs, deadline, joined })
+    if (tokens !== undefined) carriedTokens.set(participants, new Map(tokens))
     emitIn(participants, request)
     try {
       const working = asCurrent(participants, () => work(participants as JoinedTransaction<All>))

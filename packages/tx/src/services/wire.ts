@@ -42,6 +42,8 @@ export interface Join {
   readonly hops: number
   /** A nonce, so that a vote matches only one call. */
   readonly call: string
+  /** The fencing tokens of the locks that the transaction holds. */
+  readonly tokens?: readonly (readonly [resource: string, token: number])[]
 }
 
 /** The response to a `Join`. */
@@ -116,6 +118,9 @@ export const joinSchema: v.GenericSchema<Join> = v.strictObject({
   ms,
   hops: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(hopsMax)),
   call: name(64),
+  tokens: v.exactOptional(
+    v.array(v.strictTuple([v.string(), v.pipe(v.number(), v.safeInteger())])),
+  ),
 })
 
 const branchDecision: v.GenericSchema<BranchDecision> = v.strictObject({
