@@ -1,3 +1,4 @@
+import { Cancellation, type Signal } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import type { Coordinator } from './core/coordinator.ts'
 import { asCurrent, type CurrentTransaction } from './core/current.ts'
@@ -15,14 +16,14 @@ type End = (commits: boolean) => Promise<unknown>
  * A coordinator as the `TransactionManager` of `@lockstep/framework/transactions`.
  *
  * A transactional method then changes several databases, or none. There are no savepoints, so `nested`
- * work is refused. `isReadOnly` has no effect.
+ * work is refused.
  */
 export class GlobalTransactionManager<All extends Resources, In extends Mode = 'xa'> {
   readonly #coordinator: Coordinator<All>
   readonly #options: RunOptions<In>
   readonly #ends = new WeakMap<GlobalTransaction<All, In>, End>()
 
-  /** The options hold for every transaction. */
+  /** The options are the defaults of every transaction. The signal holds beside a method's own. */
   constructor(coordinator: Coordinator<All>, options: RunOptions<In> = {}) {
     checkTxOptions<RunOptions>(options, {
       mode: option.text,
@@ -34,7 +35,10 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
   }
 
   /** Begins a transaction. Its time limit runs from now on. @throws {TxError} */
-  begin(): Promise<GlobalTransaction<All, In>> {
+  begin(own: RunOptions = {}): Promise<GlobalTransaction<All, In>> {
+    const signals = [this.#options.signal, own.signal].filter((signal) => signal !== undefined)
+    const either = signals.length === 2 ? eitherOf(signals) : undefined
+    const options = { ...this.#options, ...own, ...(either && { signal: either.signal }) }
     return new Promise((resolve, reject) => {
       // For the coordinator, the work lasts until `commit` or `rollback` is called.
       const work = async (transaction: GlobalTransaction<All, In>): Promise<void> => {
@@ -48,9 +52,19 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
         if (!commits)
           throw new TxError('rolled-back', `the application has rolled back ${transaction.id}`)
       }
-      const running = this.#coordinator.run(work, this.#options)
-      running.catch(reject)
+      const running = this.#coordinator.run(work, options as RunOptions<In>)
+      void running.catch(reject).then(either?.clear)
     })
+  }
+
+  /** The mode of a transaction. The local transaction of an action has none. */
+  modeOf(transaction: GlobalTransaction<All, In>): Mode | undefined {
+    return modeOf(transaction)
+  }
+
+  /** The signal that a transaction's timeout aborts, and so does the signal of its `begin`. */
+  signalOf(transaction: GlobalTransaction<All, In>): Signal {
+    return transaction.signal
   }
 
   /** Commits in all resources, or in none. @throws {TxError} as `Coordinator.run` does. */
@@ -94,6 +108,11 @@ export class JoiningTransactionManager<All extends Resources, In extends Mode = 
     return Promise.reject(new TxError('invalid-option', text))
   }
 
+  /** The mode that the caller has chosen. */
+  modeOf(transaction: GlobalTransaction<All, In>): Mode | undefined {
+    return modeOf(transaction)
+  }
+
   /** Transactional methods join every transaction that they find. @internal */
   joinsGlobal(): boolean {
     return true
@@ -116,4 +135,22 @@ export class JoiningTransactionManager<All extends Resources, In extends Mode = 
   ): Promise<Value> {
     return asCurrent(transaction as CurrentTransaction | undefined, work)
   }
+}
+
+function modeOf(transaction: object): Mode | undefined {
+  return (transaction as { readonly mode?: Mode }).mode
+}
+
+/** A signal that is aborted with the first of some others, until it is cleared. */
+function eitherOf(signals: readonly Signal[]): { readonly signal: Signal; clear(): void } {
+  const either = new Cancellation()
+  const follow = (): void => {
+    for (const signal of signals) if (signal.aborted) either.cancel(signal.reason)
+  }
+  for (const signal of signals) signal.addEventListener('abort', follow)
+  follow()
+  const clear = (): void => {
+    for (const signal of signals) signal.removeEventListener('abort', follow)
+  }
+  return { signal: either, clear }
 }

@@ -1,4 +1,5 @@
 export { type Advice, Aspect, type MethodCall } from './aspect.ts'
+export { type AnnotatedMethod, annotatedMethods } from './annotated-methods.ts'
 export { Annotation } from './annotation.ts'
 export { type AutoProxyOptions, autoProxyCreator } from './auto-proxy.ts'
 export {

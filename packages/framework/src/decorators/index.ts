@@ -1,6 +1,6 @@
 export { annotationConfig, Autowired, PostConstruct, PreDestroy } from './members.ts'
 export { beanOf, Component } from './component.ts'
-export { Final, type MethodMark, Transactional } from './method-decorator.ts'
+export { Final, methodDecorator, type MethodMark, Transactional } from './method-decorator.ts'
 export {
   controllerOf,
   DeleteMapping,

@@ -1,8 +1,7 @@
-import { checkOptions } from '@lockstep/process/async'
 import type { Annotation } from '../aop/annotation.ts'
 import { final } from '../aop/proxies.ts'
 import { transactional } from '../transactions/transactional.ts'
-import { attributeRules, type TransactionAttributes } from '../transactions/transactions.ts'
+import { checkAttributes, type TransactionAttributes } from '../transactions/attributes.ts'
 
 /** A method decorator that works both as a standard decorator and under `experimentalDecorators`. */
 export interface MethodMark {
@@ -54,7 +53,7 @@ function hasMethod(target: object | null, name: string | symbol, method: object)
 
 /** Runs a method in a transaction. The `transactionAspect` must be in the container. */
 export function Transactional(attributes: TransactionAttributes = {}): MethodMark {
-  checkOptions(attributes, attributeRules)
+  checkAttributes(attributes)
   return methodDecorator(transactional, attributes)
 }
 

@@ -51,6 +51,7 @@ export {
   onProfile,
   onProperty,
 } from './context/configuration.ts'
+export type { Closeable } from './context/closeable.ts'
 export { Environment, type PropertySource, property } from './context/environment.ts'
 export { ApplicationEventPublisher, ApplicationListener } from './context/events.ts'
 export { Lifecycle } from './context/lifecycle.ts'

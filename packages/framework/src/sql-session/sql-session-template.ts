@@ -1,6 +1,7 @@
 import type { AmbientTransaction } from '@lockstep/process/internal'
 import type { GlobalAware } from '../transactions/global-transactions.ts'
-import { type TransactionManager, Transactions } from '../transactions/transactions.ts'
+import type { TransactionManager } from '../transactions/transaction-manager.ts'
+import { Transactions } from '../transactions/transactions.ts'
 import type { SqlResult } from './data-source.ts'
 import type { SelectStatement, UpdateStatement } from './mapped-statement.ts'
 import type { RowBounds } from './query.ts'

@@ -1,9 +1,7 @@
+export type { TransactionAttributes, TransactionMode } from './attributes.ts'
 export type { Isolation } from './isolation.ts'
+export type { Propagation } from './propagation.ts'
 export { transactional, transactionAspect } from './transactional.ts'
 export { TransactionError, type TransactionErrorCode } from './transaction-error.ts'
-export {
-  type Propagation,
-  type TransactionAttributes,
-  type TransactionManager,
-  Transactions,
-} from './transactions.ts'
+export type { TransactionManager } from './transaction-manager.ts'
+export { Transactions } from './transactions.ts'

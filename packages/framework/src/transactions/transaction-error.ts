@@ -8,6 +8,8 @@ import { type ErrorKind, LockstepError } from '@lockstep/process/async'
  * - `rolled-back`: a participant has failed before. `cause` is its error.
  * - `no-savepoints`: the manager has no savepoints, which nested work needs.
  * - `no-isolation`: the manager, or the transaction that the work joins, does not have this isolation level.
+ * - `no-mode`: the manager, or the transaction that the work joins, does not have this mode.
+ * - `timed-out`: the work has outlasted its `timeoutMs`, and was rolled back.
  * - `after-commit-failed`: the transaction has committed, but a hook has thrown. `cause` is its error.
  */
 export type TransactionErrorCode =
@@ -16,6 +18,8 @@ export type TransactionErrorCode =
   | 'rolled-back'
   | 'no-savepoints'
   | 'no-isolation'
+  | 'no-mode'
+  | 'timed-out'
   | 'after-commit-failed'
 
 const kinds: Readonly<Record<TransactionErrorCode, ErrorKind>> = {
@@ -24,6 +28,8 @@ const kinds: Readonly<Record<TransactionErrorCode, ErrorKind>> = {
   'rolled-back': 'conflict',
   'no-savepoints': 'invalid',
   'no-isolation': 'invalid',
+  'no-mode': 'invalid',
+  'timed-out': 'timeout',
   'after-commit-failed': 'unavailable',
 }
 

@@ -1,4 +1,4 @@
-import { checkOptions, messageOf, option, type OptionRules } from '@lockstep/process/async'
+import type { Signal } from '@lockstep/process'
 import {
   type AsyncVariable,
   enableTransactionTracking,
@@ -6,7 +6,7 @@ import {
   transactionVariables,
 } from '@lockstep/process/internal'
 import { requireAsyncVariable } from '../ioc/async-variable.ts'
-import { attemptAll } from '../ioc/attempts.ts'
+import { checkAttributes, signalFor, type TransactionAttributes } from './attributes.ts'
 import {
   ambientTransaction,
   type GlobalAware,
@@ -14,75 +14,19 @@ import {
   hasCommitted,
   unitOf,
 } from './global-transactions.ts'
-import { type Isolation, isolations } from './isolation.ts'
+import { limited, until } from './limits.ts'
+import {
+  checkIsolation,
+  endedError,
+  join,
+  participate,
+  runCompletionHooks,
+  runHooks,
+} from './participation.ts'
+import { actions, type Propagation } from './propagation.ts'
 import { TransactionError } from './transaction-error.ts'
+import type { TransactionManager } from './transaction-manager.ts'
 import { Unit } from './unit.ts'
-
-/**
- * The propagation behaviour of transactional work, as in Spring.
- *
- * | | in a transaction | in none |
- * |---|---|---|
- * | `required` | joins it | begins one |
- * | `requires-new` | begins another one | begins one |
- * | `nested` | sets a savepoint | begins one |
- * | `supports` | joins it | has none |
- * | `not-supported` | suspends it | has none |
- * | `mandatory` | joins it | is refused |
- * | `never` | is refused | has none |
- */
-export type Propagation =
-  | 'required'
-  | 'requires-new'
-  | 'nested'
-  | 'supports'
-  | 'not-supported'
-  | 'mandatory'
-  | 'never'
-
-type Action = 'join' | 'begin' | 'nest' | 'leave' | 'refuse'
-
-const actions: Readonly<Record<Propagation, readonly [inside: Action, outside: Action]>> = {
-  required: ['join', 'begin'],
-  'requires-new': ['begin', 'begin'],
-  nested: ['nest', 'begin'],
-  supports: ['join', 'leave'],
-  'not-supported': ['leave', 'leave'],
-  mandatory: ['join', 'refuse'],
-  never: ['refuse', 'leave'],
-}
-
-/** The attributes of transactional work. */
-export interface TransactionAttributes {
-  /** `required` by default. */
-  readonly propagation?: Propagation
-  /** Whether a new transaction only reads. False by default. */
-  readonly isReadOnly?: boolean
-  /** Default: the database's. Work cannot join a transaction that did not request at least this level. */
-  readonly isolation?: Isolation
-  /** Whether an error causes a rollback, like Spring's `rollbackFor`. Every error does by default. */
-  readonly undoes?: (error: unknown) => boolean
-}
-
-export const attributeRules: OptionRules<TransactionAttributes> = {
-  propagation: option.oneOf(...Object.keys(actions)),
-  isReadOnly: option.flag,
-  isolation: option.oneOf(...isolations),
-  undoes: option.callback,
-}
-
-/** Begins and ends transactions of one resource, such as a database. */
-export interface TransactionManager<T> {
-  /** Whether `begin` supports `isolation`. Otherwise work that asks for a level is refused. */
-  readonly hasIsolation?: boolean
-  begin(options: { readonly isReadOnly: boolean; readonly isolation?: Isolation }): Promise<T>
-  commit(transaction: T): Promise<unknown>
-  rollback(transaction: T): Promise<unknown>
-  /** Sets a savepoint for `nested` work, and returns a function that rolls back to it. */
-  savepoint?(transaction: T): Promise<() => Promise<unknown>>
-  /** Wraps the work of each transaction, and work that suspends one, for a manager with a context of its own. */
-  around?<R>(transaction: T | undefined, work: () => Promise<R>): Promise<R>
-}
 
 /** Placeholder units for the parts of a remote caller's request that run outside its handler. */
 const outsideHandlerUnits = new WeakSet<object>()
@@ -129,13 +73,30 @@ export class Transactions<T> {
    * `runIn`, or `rolled-back` if the code belongs to work that was rolled back.
    */
   afterCommit(hook: () => unknown): void {
+    this.#unitForHooks().afterCommit.push(hook)
+  }
+
+  /**
+   * Runs a hook once the current transaction has ended, whatever its outcome, for example to release a lock. An
+   * error of the hook becomes a warning of the process.
+   *
+   * @throws {TransactionError} as `afterCommit` does.
+   */
+  afterCompletion(hook: () => unknown): void {
+    let unit: Unit<unknown> = this.#unitForHooks()
+    const global = this.#manager.globalOf?.(unit.transaction as T)
+    unit = (global && globalUnits.get(global)) ?? unit
+    while (unit.outer !== undefined) unit = unit.outer
+    unit.afterCompletion.push(hook)
+  }
+
+  #unitForHooks(): Unit<T> {
     const unit = this.#unit()
-    if (unit === undefined) {
+    if (unit === undefined)
       throw new TransactionError(
         'no-transaction',
-        'afterCommit needs a transaction; begin one around it',
+        'a hook needs a transaction; begin one around it',
       )
-    }
     if (unit.state !== 'open') throw endedError(unit)
     const global = this.#manager.globalOf?.(unit.transaction)
     if (unit.isForeign || (global !== undefined && globalUnits.get(global)?.isForeign !== false)) {
@@ -143,7 +104,7 @@ export class Transactions<T> {
         'other code commits this transaction, maybe in another process, so no hook could run after it; use an outbox'
       throw new TransactionError('unwanted-transaction', message)
     }
-    unit.afterCommit.push(hook)
+    return unit
   }
 
   /**
@@ -155,7 +116,7 @@ export class Transactions<T> {
    * @throws {TransactionError} and the errors of the work and of the manager.
    */
   async run<R>(work: () => R | Promise<R>, attributes: TransactionAttributes = {}): Promise<R> {
-    checkOptions(attributes, attributeRules)
+    checkAttributes(attributes)
     const { propagation } = attributes
     // A local transaction is part of the global one, so it cannot be suspended alone.
     const suspends = propagation === 'requires-new' || propagation === 'not-supported'
@@ -165,7 +126,7 @@ export class Transactions<T> {
   }
 
   #propagate<R>(work: () => R | Promise<R>, attributes: TransactionAttributes): R | Promise<R> {
-    const { propagation = 'required', undoes: shouldRollBack = () => true } = attributes
+    const { propagation = 'required' } = attributes
     const outer = this.#unit()
     const [inside, outside] = actions[propagation]
     if (outer === undefined) {
@@ -176,19 +137,22 @@ export class Transactions<T> {
       if (outside === 'leave') return this.#runWithoutTransaction(work, propagation)
       if (propagation !== 'requires-new' && attributes.isReadOnly !== true)
         this.#refuseOutsideHandler()
-      return this.#begin(work, attributes, shouldRollBack)
+      return this.#begin(work, attributes)
     }
     if (outer.state !== 'open' && inside !== 'begin' && inside !== 'leave') throw endedError(outer)
-    if (inside === 'join' || inside === 'nest') checkIsolation(outer, attributes.isolation)
+    if (inside === 'join' || inside === 'nest') {
+      checkIsolation(outer, attributes.isolation)
+      this.#checkMode(outer, attributes)
+    }
     switch (inside) {
       case 'join':
         // Work that only supports a transaction may continue without it.
-        if (propagation === 'supports') return participate(outer, work, shouldRollBack)
-        return outer.track(participate(outer, work, shouldRollBack))
+        if (propagation === 'supports') return join(outer, work, attributes)
+        return outer.track(join(outer, work, attributes))
       case 'begin':
-        return this.#begin(work, attributes, shouldRollBack)
+        return this.#begin(work, attributes)
       case 'nest':
-        return outer.track(outer.nestingMutex.run(() => this.#nest(outer, work, shouldRollBack)))
+        return outer.track(outer.nestingMutex.run(() => this.#nest(outer, work, attributes)))
       case 'leave':
         return this.#runInUnit(undefined, work)
       case 'refuse':
@@ -208,7 +172,7 @@ export class Transactions<T> {
     const unit = new Unit(transaction, undefined)
     unit.isForeign = true
     const nothing = (): Promise<void> => Promise.resolve()
-    return this.#unitOfWork(unit, work, () => true, { commit: nothing, rollback: nothing })
+    return this.#unitOfWork(unit, work, {}, { commit: nothing, rollback: nothing })
   }
 
   /** Runs a request that carries a transaction. Outside its handler, no work may begin one implicitly. @internal */
@@ -266,19 +230,45 @@ export class Transactions<T> {
     return unit
   }
 
-  async #begin<R>(
-    work: () => R | Promise<R>,
-    { isReadOnly = false, isolation }: TransactionAttributes,
-    shouldRollBack: (error: unknown) => boolean,
-  ): Promise<R> {
-    if (isolation !== undefined && this.#manager.hasIsolation !== true) {
+  #checkMode({ transaction }: Unit<T>, { mode }: TransactionAttributes): void {
+    const found = mode && this.#manager.modeOf?.(transaction)
+    if (mode === found) return
+    const message = `this work needs the mode ${mode}, but would join a transaction ${found === undefined ? 'without one' : `in ${found}`}; give the mode to the outer work, or use requires-new`
+    throw new TransactionError('no-mode', message)
+  }
+
+  async #begin<R>(work: () => R | Promise<R>, attributes: TransactionAttributes): Promise<R> {
+    const manager = this.#manager
+    const { isReadOnly = false, isolation, mode, timeoutMs } = attributes
+    if (isolation !== undefined && manager.hasIsolation !== true) {
       const message =
         'this manager has no isolation levels; leave the level out, or add them to the manager'
       throw new TransactionError('no-isolation', message)
     }
-    const transaction = await this.#manager.begin({ isReadOnly, ...(isolation && { isolation }) })
-    const unit = new Unit(transaction, isolation)
-    return this.#unitOfWork(unit, work, shouldRollBack, {
+    if (mode !== undefined && manager.modeOf === undefined) {
+      const message = 'only a global transaction has a mode; use a GlobalTransactionManager'
+      throw new TransactionError('no-mode', message)
+    }
+    const options = { isReadOnly, ...(isolation && { isolation }), ...(mode && { mode }) }
+    if (manager.signalOf === undefined || (timeoutMs ?? attributes.signal) === undefined) {
+      return limited(attributes, async (limit) =>
+        this.#runNew(await manager.begin(options), work, attributes, limit),
+      )
+    }
+    const signal = signalFor(attributes)
+    const limits = { ...(timeoutMs && { timeoutMs }), ...(signal && { signal }) }
+    const transaction = await manager.begin({ ...options, ...limits })
+    return this.#runNew(transaction, work, attributes, manager.signalOf(transaction))
+  }
+
+  #runNew<R>(
+    transaction: T,
+    work: () => R | Promise<R>,
+    attributes: TransactionAttributes,
+    limit: Signal | undefined,
+  ): Promise<R> {
+    const unit = new Unit(transaction, attributes.isolation)
+    const ended = this.#unitOfWork(unit, until(limit, unit, work), attributes, {
       commit: async () => {
         await this.#manager.commit(transaction)
         if (unit.afterCommit.length === 0) return
@@ -288,12 +278,17 @@ export class Transactions<T> {
       },
       rollback: () => this.#manager.rollback(transaction),
     })
+    return ended.finally(() =>
+      unit.afterCompletion.length === 0
+        ? undefined
+        : this.#runInUnit(undefined, () => runCompletionHooks(unit)),
+    )
   }
 
   async #nest<R>(
     outer: Unit<T>,
     work: () => R | Promise<R>,
-    shouldRollBack: (error: unknown) => boolean,
+    attributes: TransactionAttributes,
   ): Promise<R> {
     // The transaction may have failed while this nested unit was queued.
     if (outer.state === 'rolled-back') throw endedError(outer)
@@ -310,23 +305,25 @@ export class Transactions<T> {
       throw new TransactionError('rolled-back', message)
     }
     const unit = new Unit(outer.transaction, outer.isolation, outer)
-    return this.#unitOfWork(unit, work, shouldRollBack, {
+    const limitedWork = (): R | Promise<R> =>
+      limited(attributes, (limit) => until(limit, unit, work)())
+    return this.#unitOfWork(unit, limitedWork, attributes, {
       commit: async () => outer.afterCommit.push(...unit.afterCommit),
       // If the rollback to the savepoint fails, the whole transaction must roll back.
-      rollback: () => participate(outer, rollbackIfExclusive, () => true),
+      rollback: () => participate(outer, rollbackIfExclusive, {}),
     })
   }
 
   async #unitOfWork<R>(
     unit: Unit<T>,
     work: () => R | Promise<R>,
-    shouldRollBack: (error: unknown) => boolean,
+    attributes: TransactionAttributes,
     end: { readonly commit: () => Promise<unknown>; readonly rollback: () => Promise<unknown> },
   ): Promise<R> {
     if (this.#manager.joinsGlobal !== undefined) globalUnits.set(Object(unit.transaction), unit)
     let result: R
     try {
-      result = await this.#runInUnit(unit, () => participate(unit, work, shouldRollBack))
+      result = await this.#runInUnit(unit, () => participate(unit, work, attributes))
     } catch (error) {
       if ((await unit.end()) === 'committed') await end.commit()
       // The work's error takes precedence over a rollback error.
@@ -340,53 +337,5 @@ export class Transactions<T> {
     await end.rollback()
     const message = 'the changes were rolled back, because a participant has failed'
     throw new TransactionError('rolled-back', message, { cause: unit.failures[0] })
-  }
-}
-
-function checkIsolation({ isolation }: Unit<unknown>, requested: Isolation | undefined): void {
-  if (requested === undefined) return
-  if (isolation !== undefined && isolations.indexOf(isolation) >= isolations.indexOf(requested))
-    return
-  const message = `this work needs ${requested}, but would join a transaction that has not asked for it; give the level to the outer work, or use requires-new`
-  throw new TransactionError('no-isolation', message)
-}
-
-/** Runs all hooks, even if some of them fail. */
-async function runHooks({ afterCommit }: Unit<unknown>): Promise<void> {
-  const errors = await attemptAll(afterCommit)
-  if (errors.length === 0) return
-  const message = `the transaction has committed, but a hook has failed: ${messageOf(errors[0])}`
-  throw new TransactionError('after-commit-failed', message, { cause: errors[0] })
-}
-
-/**
- * The error for work that has outlived a rollback. Without a transaction, its changes would stay:
- *
- * 1. The work waits for `Promise.all([debit(), credit()])`.
- * 2. `debit` fails, and the transaction is rolled back.
- * 3. `credit` continues, and writes.
- */
-function endedError({ state, failures }: Unit<unknown>): TransactionError {
-  if (state === 'committed') {
-    const text =
-      "this service has voted in its caller's transaction, so no more work can join it; do the work before the handler returns, or use requires-new"
-    return new TransactionError('no-transaction', text)
-  }
-  const message =
-    'the transaction of this work was rolled back; for changes that must stay, use requires-new'
-  return new TransactionError('rolled-back', message, { cause: failures[0] })
-}
-
-/** Runs work that participates in a unit. If it fails, the unit becomes rollback-only. */
-async function participate<R>(
-  unit: Unit<unknown>,
-  work: () => R | Promise<R>,
-  shouldRollBack: (error: unknown) => boolean,
-): Promise<R> {
-  try {
-    return await work()
-  } catch (error) {
-    if (shouldRollBack(error)) unit.fail(error)
-    throw error
   }
 }

@@ -19,6 +19,7 @@ export class Unit<T> {
   /** The errors of failed participants. Any value can be thrown. */
   readonly failures: unknown[] = []
   readonly afterCommit: (() => unknown)[] = []
+  readonly afterCompletion: (() => unknown)[] = []
   /** A rollback to a savepoint undoes everything after it, so nested units run one at a time. */
   readonly nestingMutex: Semaphore = new Semaphore()
   /** How many times the unit's own work has accessed the transaction. */

@@ -1,4 +1,4 @@
-/** Whether a name differs from a known one only by case, word order, a unit or one typo. */
+/** Whether a name differs from a known one only by case, word order, a unit, a leading `is` or one typo. */
 export function isMisspelling(name: string, known: string): boolean {
   if (name.length > 2 * known.length + 8) return false
   const { letters: a, stem } = spellingOf(name)
@@ -26,7 +26,7 @@ function spellingOf(name: string): Spelling {
     .replaceAll(/(?<=[a-z\d])(?=[A-Z])/g, '_')
     .toLowerCase()
     .split(/[_-]/)
-  const stem = words.filter((word) => !units.has(word)).toSorted()
+  const stem = words.filter((word) => !units.has(word) && word !== 'is').toSorted()
   spelling = { letters: words.join(''), stem: stem.join('') }
   if (spellings.size === 1000) spellings.clear()
   spellings.set(name, spelling)

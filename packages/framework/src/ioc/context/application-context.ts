@@ -15,7 +15,8 @@ import { type BeanClass, type BeanType, Token } from '../bean-type.ts'
 import { DefaultBeanFactory } from '../default-bean-factory.ts'
 import { existing } from '../definition.ts'
 import type { Scope } from '../scope.ts'
-import { type Configuration, load } from './configuration.ts'
+import { closerOf } from './closeable.ts'
+import { closeablesOf, type Configuration, load } from './configuration.ts'
 import { Environment, type PropertySource } from './environment.ts'
 import { ApplicationEventPublisher, ApplicationListener, EventMulticaster } from './events.ts'
 import { Lifecycle, LifecycleProcessor } from './lifecycle.ts'
@@ -66,6 +67,7 @@ const contextRules: OptionRules<ContextOptions> = {
   beans: option.having('map'),
   imports: option.any,
   condition: option.callback,
+  closes: option.having('map'),
   parent: option.having('getBean'),
   profiles: option.any,
   properties: option.any,
@@ -86,6 +88,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
   readonly #messages: MessageSource
   readonly #events = new EventMulticaster()
   readonly #lifecycles = new LifecycleProcessor()
+  readonly #closers: readonly (() => Promise<void>)[]
   #refreshing: Promise<void> | undefined
   #closing: Promise<void> | undefined
 
@@ -93,6 +96,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
     checkOptions(options, contextRules)
     const { parent, profiles, properties } = options
     this.#options = options
+    this.#closers = closeablesOf(options).map(closerOf).toReversed()
     this.environment = new Environment(profiles, properties, parent?.environment)
     this.beanFactory = new DefaultBeanFactory(parent?.beanFactory)
     this.#messages = new MessageSource(
@@ -150,7 +154,8 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
   }
 
   /**
-   * Shuts down: publishes `ContextClosedEvent`, stops lifecycle beans, and destroys all beans.
+   * Shuts down: publishes `ContextClosedEvent`, stops lifecycle beans, destroys all beans, and closes what
+   * `closes` lists.
    *
    * @throws {BeanError} `destruction-failed` after everything has ended.
    */
@@ -313,7 +318,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
     const all = [
       ...errors,
       ...(await this.#lifecycles.stopAll()),
-      ...(await attemptAll([() => this.beanFactory.close()])),
+      ...(await attemptAll([() => this.beanFactory.close(), ...this.#closers])),
     ]
     if (all.length > 0) throw destructionFailed('the context', all)
   }

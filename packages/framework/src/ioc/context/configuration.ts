@@ -1,6 +1,7 @@
 import type { BeanFactory } from '../bean-factory.ts'
 import type { BeanType } from '../bean-type.ts'
 import type { BeanDefinition } from '../definition.ts'
+import type { Closeable } from './closeable.ts'
 import type { Environment } from './environment.ts'
 
 /** The input of a `Condition`. */
@@ -19,6 +20,12 @@ export interface Configuration {
   readonly imports?: readonly Configuration[]
   /** Conditions are evaluated in order, after all unconditional beans are registered. */
   readonly condition?: Condition
+  /**
+   * Pools, clients and other objects that the context closes after it has destroyed its beans, also if it fails
+   * to start. List them in the order of their creation, such as `[pool, redis, locks]`: the last one is closed
+   * first. Each gets 10 s. A `condition` does not apply to them.
+   */
+  readonly closes?: readonly Closeable[]
 }
 
 /** Holds if a profile is active. */
@@ -68,4 +75,16 @@ export function load(
   visit(root, false)
   // The set grows while it is read, because a conditional configuration may import others.
   for (const one of conditional) if (one.condition?.(context) === true) visit(one, true)
+}
+
+/** What a configuration and its imports close, those of the imports first. */
+export function closeablesOf(root: Configuration): readonly Closeable[] {
+  const seen = new Set<Configuration>()
+  const visit = (configuration: Configuration): readonly Closeable[] => {
+    if (seen.has(configuration)) return []
+    seen.add(configuration)
+    const { imports = [], closes = [] } = configuration
+    return [...[...imports].flatMap(visit), ...closes]
+  }
+  return [...new Set(visit(root))]
 }
