@@ -6,7 +6,7 @@ import { isRoot } from '../user.ts'
 import type { ServerConfig, ServerProgram } from '../server-program.ts'
 
 /** The options that the installer and the server must share. */
-export function commonOptions({ directory }: ServerConfig): readonly string[] {
+export function commonOptions({ directory }: Pick<ServerConfig, 'directory'>): readonly string[] {
   return [
     '--no-defaults',
     `--datadir=${join(directory, 'data')}`,
@@ -17,13 +17,17 @@ export function commonOptions({ directory }: ServerConfig): readonly string[] {
   ]
 }
 
-/** The options of a server that listens on the loopback address. */
-export function serverOptions(config: ServerConfig): readonly string[] {
+/** The options of a server that listens on the loopback address. Its settings override the defaults. */
+export function serverOptions(
+  config: ServerConfig,
+  defaults: readonly string[],
+): readonly string[] {
   return [
     ...commonOptions(config),
     `--port=${config.ports[0]}`,
     '--bind-address=127.0.0.1',
     `--socket=${join(config.directory, 'socket')}`,
+    ...defaults,
     ...Object.entries(config.settings).map(([name, value]) => `--${name}=${value}`),
   ]
 }
@@ -48,7 +52,7 @@ export const mariadb: ServerProgram = {
   },
   command: async (config) => ({
     file: server() ?? 'mariadbd',
-    arguments: [...serverOptions(config), '--skip-name-resolve'],
+    arguments: serverOptions(config, ['--skip-name-resolve']),
   }),
   url: (port) => `mysql://root@127.0.0.1:${port}/test`,
   // The server speaks first: three bytes of length, one byte of sequence, and version 10 of the
