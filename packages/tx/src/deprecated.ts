@@ -1,5 +1,6 @@
 /** Names of earlier releases. Their tags say what to use instead. */
 import type { Row, SqlDriver } from '@lockstep/drivers'
+import { mysqlAtResource } from './at/mysql/mysql-at-resource.ts'
 import { driverOf } from './local/client-checks.ts'
 import type { MysqlConnection } from './local/mysql/mysql-session.ts'
 import { MysqlTransactions } from './local/mysql/mysql-transactions.ts'
@@ -71,3 +72,6 @@ export class PglitePool implements PostgresPool {
     return await connection.query(sql, values).finally(() => connection.release())
   }
 }
+
+/** @deprecated Use `mysqlAtResource`, which is the same function. */
+export const mariadbAtResource: typeof mysqlAtResource = mysqlAtResource

@@ -1,6 +1,6 @@
 export type { AutocommitResource } from './at/autocommit/autocommit-resource.ts'
 export type { AtOptions } from './local/lock-wait.ts'
-export { mariadbAtResource } from './at/mariadb/mariadb-at-resource.ts'
+export { mysqlAtResource } from './at/mysql/mysql-at-resource.ts'
 export { PostgresAtResource } from './at/postgres/postgres-at-resource.ts'
 export { sqliteAtResource } from './at/sqlite/sqlite-at-resource.ts'
 export type {
@@ -37,6 +37,7 @@ export type {
 export type { Span, Tracer } from './core/tracing.ts'
 export { TxError, type TxErrorCode } from './core/tx-error.ts'
 export {
+  mariadbAtResource,
   MysqlDatabase,
   type MysqlPool,
   type PgliteClient,

@@ -3,7 +3,7 @@ import { mysqlDriver } from '@lockstep/drivers'
 import {
   type DecisionLog,
   LastResource,
-  mariadbAtResource,
+  mysqlAtResource,
   MysqlResource,
   PostgresAtResource,
   PostgresLog,
@@ -126,7 +126,7 @@ async function connect(url: string): Promise<OpenDatabase> {
   const pool = createPool({ uri: url.replace(/^mariadb:/, 'mysql:'), connectionLimit: connections })
   const driver = mysqlDriver(pool, withoutServerCheck)
   const last = new LastResource(driver)
-  const kinds = { xa: new MysqlResource(driver), at: mariadbAtResource(driver), last }
+  const kinds = { xa: new MysqlResource(driver), at: mysqlAtResource(driver), last }
   return { kinds, end: () => pool.end() }
 }
 

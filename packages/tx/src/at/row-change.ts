@@ -8,6 +8,8 @@ export interface RowChange {
   readonly key: string
   readonly before: Image
   readonly after: Image
+  /** Whether the row may have changed although its images are equal. */
+  readonly isInexact?: boolean
 }
 
 /** A row's unique identity in its database. */

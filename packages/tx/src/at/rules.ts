@@ -13,7 +13,8 @@ export interface AtRules {
 
 /** The correct rules. */
 export const soundAtRules: AtRules = {
-  undo: ({ before, after }, now) => {
+  undo: ({ before, after, isInexact = false }, now) => {
+    if (isInexact && now === after) return 'restore'
     if (before === after || now === before) return 'keep'
     return now === after ? 'restore' : 'refuse'
   },

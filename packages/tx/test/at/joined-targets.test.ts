@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest'
 import { joinedTargetsOf } from '../../src/at/autocommit/joined-targets.ts'
 import { caseless, type NameKey } from '../../src/at/autocommit/names.ts'
-import { mariadbEngine } from '../../src/at/mariadb/mariadb-engine.ts'
+import { quotes } from '../../src/local/masked-sql.ts'
 
-const { quotes } = mariadbEngine(undefined as never)
 const tables = [
   {
     name: 'a',
@@ -14,7 +13,7 @@ const tables = [
 const changedBy = (sql: string, key: NameKey = caseless): string =>
   [
     ...new Set(
-      joinedTargetsOf(sql, quotes, { tables, names: { database: 'own', key } }).flatMap(
+      joinedTargetsOf(sql, quotes.mysql, { tables, names: { database: 'own', key } }).flatMap(
         ({ database, table }) => (database === undefined ? [] : `${database}.${table}`),
       ),
     ),

@@ -7,7 +7,7 @@ import { expect, expectTypeOf, test } from 'vitest'
 import {
   type Fences,
   LastResource,
-  mariadbAtResource,
+  mysqlAtResource,
   MysqlResource,
   Outbox,
   PostgresAtResource,
@@ -36,7 +36,7 @@ test('the type of a session follows from the client or its driver', () => {
     sessionOf(new PostgresResource(lite)).toHaveProperty('query')
     sessionOf(new PostgresAtResource(pg)).toEqualTypeOf<OfPg>()
     sessionOf(new MysqlResource(mysql)).toEqualTypeOf<OfMysql>()
-    sessionOf(mariadbAtResource(mysqlDriver(mysql))).toEqualTypeOf<OfMysql>()
+    sessionOf(mysqlAtResource(mysqlDriver(mysql))).toEqualTypeOf<OfMysql>()
     sessionOf(sqliteAtResource(sqlite)).toEqualTypeOf<SqliteSession>()
     sessionOf(new LastResource(pg)).toEqualTypeOf<OfPg>()
     sessionOf(new LastResource(postgresDriver(pg))).toEqualTypeOf<OfPg>()

@@ -1,13 +1,13 @@
 /** Services, ORMs and durable sagas share one server of each kind, because a server takes seconds to start. */
 import { sqlDriver } from '@lockstep/drivers'
-import { hasServer, usesMysql } from '@lockstep/servers'
+import { hasServer } from '@lockstep/servers'
 import type { Pool as MysqlPool } from 'mysql2/promise'
 import type { Pool } from 'pg'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { warnings } from '../../../../test/warnings.ts'
 import {
   Barrier,
-  mariadbAtResource,
+  mysqlAtResource,
   MysqlResource,
   PostgresAtResource,
   PostgresResource,
@@ -180,7 +180,7 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
     pools = await chainIn((name) => create(name, 4))
     pool = await create('orm', 30)
     await pool.query(items)
-    if (!usesMysql) await mariadbAtResource(pool).enable()
+    await mysqlAtResource(pool).enable()
   })
 
   describe('in xa', () => {
@@ -209,9 +209,9 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
 
   const modes = [
     ['xa', () => new MysqlResource(pool)],
-    ['at', () => mariadbAtResource(pool, lockWait)],
+    ['at', () => mysqlAtResource(pool, lockWait)],
   ] as const
-  describe.each(modes.slice(0, usesMysql ? 1 : 2))('ORMs in %s', (mode, resourceOf) => {
+  describe.each(modes)('ORMs in %s', (mode, resourceOf) => {
     ormsHold('mysql', mode, () => ({
       pool,
       ormPool: mysqlOrmPool(pool, 'db'),

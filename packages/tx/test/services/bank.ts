@@ -1,7 +1,7 @@
 import { createPool, type Pool as MysqlPool, type PoolConnection } from 'mysql2/promise'
 import type { Pool, PoolClient } from 'pg'
 import { AutocommitResource } from '../../src/at/autocommit/autocommit-resource.ts'
-import { mariadbAtResource } from '../../src/at/mariadb/mariadb-at-resource.ts'
+import { mysqlAtResource } from '../../src/at/mysql/mysql-at-resource.ts'
 import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
 import type { GlobalTransaction } from '../../src/core/global-transaction.ts'
 import { MysqlResource } from '../../src/xa/mysql-resource.ts'
@@ -146,7 +146,7 @@ const kinds: Readonly<Record<BankKind, (url: string, effect: Effect) => Bank>> =
     mariadbBank(
       url,
       effect,
-      (pool) => mariadbAtResource(pool, { lockWaitMs: 20_000 }),
+      (pool) => mysqlAtResource(pool, { lockWaitMs: 20_000 }),
       'select distinct branch as data from lockstep_change',
     ),
 }

@@ -1,5 +1,5 @@
 import { sqlDriver } from '@lockstep/drivers'
-import { hasServer, startServer, usesMysql } from '@lockstep/servers'
+import { hasServer, startServer } from '@lockstep/servers'
 import { createPool } from 'mysql2/promise'
 import { Pool } from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
@@ -7,7 +7,7 @@ import {
   Barrier,
   Coordinator,
   LastResource,
-  mariadbAtResource,
+  mysqlAtResource,
   MysqlResource,
   Outbox,
   PostgresAtResource,
@@ -112,8 +112,8 @@ test.skipIf(!hasServer('mariadb'))(
       await server.stop()
     })
     for (const sql of [`${tables[0]} engine InnoDB`, tables[1]]) await sqlDriver(pool).query(sql)
-    const at = usesMysql ? undefined : mariadbAtResource(pool)
-    await createTogether(pool, () => at && mariadbAtResource(pool).enable())
+    const at = mysqlAtResource(pool)
+    await createTogether(pool, () => mysqlAtResource(pool).enable())
     await depositInEachWay(pool, new MysqlResource(pool), at)
     // Recovery ends the branch of a program that has gone.
     const gone = createPool(options)
@@ -125,6 +125,6 @@ test.skipIf(!hasServer('mariadb'))(
       pool,
     ).query(`select balance, (select count(*) from information_schema.tables
       where table_schema = database() and engine <> 'InnoDB') as others from account`)
-    expect(rows).toEqual([{ balance: usesMysql ? '3' : '4', others: '0' }])
+    expect(rows).toEqual([{ balance: '4', others: '0' }])
   },
 )

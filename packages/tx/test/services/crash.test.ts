@@ -1,7 +1,7 @@
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
-import { hasServer, inDirectory, usesMysql } from '@lockstep/servers'
+import { hasServer, inDirectory } from '@lockstep/servers'
 import { openFileLog } from '@lockstep/tx/node'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { Coordinator } from '../../src/core/coordinator.ts'
@@ -140,10 +140,7 @@ describe.skipIf(!hasServer('postgres'))('kill -9 of a coordinator', () => {
     survivesEveryKill(banksOf('mariadb', lazy), postgres)
   })
   // Other tests let such a program vanish between any two effects, without a process for each.
-  describe.skipIf(usesMysql || !hasServer('mariadb'))(
-    'over PostgreSQL and MariaDB with undo records',
-    () => {
-      survivesKillsUnderLoad(banksOf('postgres-at', { fsync: 'off' }), banksOf('mariadb-at', lazy))
-    },
-  )
+  describe.skipIf(!hasServer('mariadb'))('over PostgreSQL and MariaDB with undo records', () => {
+    survivesKillsUnderLoad(banksOf('postgres-at', { fsync: 'off' }), banksOf('mariadb-at', lazy))
+  })
 })

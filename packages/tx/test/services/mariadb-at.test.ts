@@ -1,11 +1,12 @@
 import { hasServer, usesMysql } from '@lockstep/servers'
+import fc from 'fast-check'
 import { createPool, type Pool } from 'mysql2/promise'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { warnings } from '../../../../test/warnings.ts'
 import {
   Barrier,
   LastResource,
-  mariadbAtResource,
+  mysqlAtResource,
   MysqlResource,
   SqlFences,
 } from '../../src/index.ts'
@@ -21,11 +22,15 @@ import {
 } from './suite.ts'
 import { vanishAnywhere } from './vanishing.ts'
 
-describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo records', () => {
+describe.skipIf(!hasServer('mariadb'))('in MariaDB with undo records', () => {
   const fixture = banksOf('mariadb-at', {
     'innodb-flush-log-at-trx-commit': '2',
     'default-time-zone': '+05:45',
-    'debug-no-sync': '1',
+    'loose-debug-no-sync': '1',
+    // MySQL's defaults allow no zero date, and larger packets.
+    'sql-mode': 'STRICT_TRANS_TABLES,ONLY_FULL_GROUP_BY',
+    'max-allowed-packet': '16M',
+    'log-bin-trust-function-creators': '1',
   })
   transactionsHold(fixture)
   directConnectionsHold(fixture)
@@ -61,7 +66,7 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
       >[]
 
     autocommitHolds({
-      resource: (lockWaitMs) => mariadbAtResource(pool, { lockWaitMs }),
+      resource: (lockWaitMs) => mysqlAtResource(pool, { lockWaitMs }),
       otherModes: {
         xa: () => new MysqlResource(pool),
         last: () => new LastResource(pool),
@@ -74,8 +79,10 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
     })
 
     test('a new row that refers to itself is deleted, unless somebody else refers to it too', async () => {
-      await rows('create table staff (id int primary key, boss int not null references staff (id))')
-      const at = mariadbAtResource(pool)
+      await rows(
+        'create table staff (id int primary key, boss int not null, foreign key (boss) references staff (id))',
+      )
+      const at = mysqlAtResource(pool)
       await at.enable()
       const id = await promised(at, 'insert into staff values (1, 1)')
       await rows('insert into staff values (2, 1)')
@@ -94,16 +101,18 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
       beforeAll(async () => {
         await rows('create table 架 (id int primary key, amount int)')
         await rows(`create table box (id int primary key, amount int,
-          shelf int references 架 (id) on delete cascade on update cascade)`)
+          shelf int, foreign key (shelf) references 架 (id) on delete cascade on update cascade)`)
         await rows('create table label (code int unique)')
         await rows(`create table jar (id int primary key, amount int,
-          code int references label (code) on delete cascade)`)
+          code int, foreign key (code) references label (code) on delete cascade)`)
         await rows('insert into label values (1)')
         await rows('insert into jar values (1, 0, 1)')
-        await rows('insert into 架 select seq, 0 from seq_1_to_1100')
+        await rows(
+          `insert into 架 values ${Array.from({ length: 1_100 }, (_, at) => `(${at + 1}, 0)`).join()}`,
+        )
         await rows('insert into box values (1, 0, 1)')
         await new SqlFences(pool).create()
-        await mariadbAtResource(pool).enable()
+        await mysqlAtResource(pool).enable()
       })
 
       test.each([
@@ -113,7 +122,7 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
         ['update 架 set amount = 1 where id = 1100', 'update 架 set amount = 2 order by id'],
         ['update 架 set amount = 1 where id = 7', 'update 架 set amount = 2 where id = 7'],
       ])('sees the lock of `%s`, taken after its snapshot, in `%s`', async (locking, sql) => {
-        const at = mariadbAtResource(pool)
+        const at = mysqlAtResource(pool)
         let id = ''
         const lock = async () => (id = await promised(at, locking))
         await expect(step('select * from lockstep_change', lock, sql)).rejects.toMatchObject({
@@ -142,9 +151,11 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
       test.each([
         ['returns', 'call again()', 'update jar set amount = 9'],
         ['fails', 'call again()', 'select * from missing'],
-        ['is a compound statement', 'if true then commit and chain; end if'],
+        ...(usesMysql
+          ? []
+          : [['is a compound statement', 'if true then commit and chain; end if']]),
       ])('notices work that commits, begins again and %s', async (_, ...statements) => {
-        await rows('create or replace procedure again() begin commit; start transaction; end')
+        await rows('create procedure again() begin commit; start transaction; end')
         await expect(step(...statements)).rejects.toMatchObject({ code: 'outcome-unknown' })
         await rows('drop procedure again')
         expect(await rows('select amount from jar')).toEqual([{ amount: 0 }])
@@ -159,26 +170,28 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
         await rows('drop procedure mark')
       })
 
-      test.each(["sql_mode = 'EMPTY_STRING_IS_NULL'", 'sql_select_limit = 0'])(
-        'a connection with %s sees the locks, and commits without them',
-        async (setting) => {
-          const own = createPool({ uri: fixture.server.url.replace(/\w+$/, 'own') })
-          own.on('connection', (connection) => void connection.query(`set ${setting}`))
-          const write = () =>
-            new MysqlTransactions(own).transaction(60_000, (db) =>
-              db.query('update jar set code = 1'),
-            )
-          const at = mariadbAtResource(pool)
-          const id = await promised(at, 'update jar set amount = 1')
-          try {
-            await expect(write()).rejects.toMatchObject({ code: 'row-locked' })
-            await undo(at, id)
-            await write()
-          } finally {
-            await own.end()
-          }
-        },
-      )
+      test.each([
+        usesMysql ? "sql_mode = 'ANSI'" : "sql_mode = 'EMPTY_STRING_IS_NULL'",
+        'sql_select_limit = 0',
+        'names latin1',
+        'names utf8mb4 collate utf8mb4_bin',
+      ])('a connection with %s sees the locks, and commits without them', async (setting) => {
+        const own = createPool({ uri: fixture.server.url.replace(/\w+$/, 'own') })
+        own.on('connection', (connection) => void connection.query(`set ${setting}`))
+        const write = () =>
+          new MysqlTransactions(own).transaction(60_000, (db) =>
+            db.query('update jar set code = 1'),
+          )
+        const at = mysqlAtResource(pool)
+        const id = await promised(at, 'update jar set amount = 1')
+        try {
+          await expect(write()).rejects.toMatchObject({ code: 'row-locked' })
+          await undo(at, id)
+          await write()
+        } finally {
+          await own.end()
+        }
+      })
 
       test('cannot keep the holder of the lock from committing by taking the whole pool', async () => {
         const single = createPool({
@@ -186,7 +199,7 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
           connectionLimit: 1,
         })
         onTestFinished(() => single.end())
-        const at = mariadbAtResource(single)
+        const at = mysqlAtResource(single)
         const id = await promised(at, 'update 架 set amount = 5 where id = 9')
         await new Barrier(new SqlFences(single)).run('beside/single', async (db) => {
           await db.query('update 架 set amount = 6 where id = 9')
@@ -195,7 +208,7 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
       })
 
       test('goes on when the holder of the lock commits', async () => {
-        const at = mariadbAtResource(pool)
+        const at = mysqlAtResource(pool)
         const id = await promised(at, 'update box set amount = 1')
         await step('update box set amount = amount + 1', async () => {
           void at.finish({ id, evidence: '' }, 'commit')
@@ -204,12 +217,47 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
       })
     })
 
+    test('a rollback restores every bit of any double or float', async () => {
+      await rows('create table reading (id int primary key, wide double, narrow float)')
+      const at = mysqlAtResource(pool)
+      await at.enable()
+      const finite = { noNaN: true, noDefaultInfinity: true }
+      const numbers = fc.tuple(
+        fc.double(finite),
+        fc.float({ ...finite, min: -(2 ** 127), max: 2 ** 127 }),
+      )
+      const restores = fc.asyncProperty(fc.array(numbers, { minLength: 50 }), async (pairs) => {
+        const values = pairs.map((pair, id) => `(${id}, ${pair.map((one) => one.toExponential())})`)
+        await rows(`replace into reading values ${values}`)
+        const before = await rows('select * from reading')
+        await undo(at, await promised(at, 'delete from reading'))
+        expect(await rows('select * from reading')).toEqual(before)
+      })
+      await fc.assert(restores, { numRuns: 3, endOnFailure: true })
+    })
+
+    test('a rollback restores the types in a JSON document, also if its text has not changed', async () => {
+      await rows('create table offer (id int primary key, other json, terms json)')
+      await rows(
+        "insert into offer values (1, null, json_object('price', 1.25, 'day', date '2024-01-01'))",
+      )
+      const at = mysqlAtResource(pool)
+      await at.enable()
+      const read = `select other, terms, json_type(json_extract(terms, '$.price')) as price,
+        json_type(json_extract(terms, '$.day')) as day from offer`
+      const before = await rows(read)
+      for (const sql of ['update offer set terms = concat(terms)', 'delete from offer']) {
+        await undo(at, await promised(at, sql))
+        expect(await rows(read)).toEqual(before)
+      }
+    })
+
     test('a row with a large value can change, up to the size of a packet', async () => {
       await rows('create table photo (id int primary key, title text, data longblob)')
       await rows(
         "insert into photo values (1, 'a', repeat('x', 3000000)), (2, 'a', repeat('x', 8000000))",
       )
-      const at = mariadbAtResource(pool)
+      const at = mysqlAtResource(pool)
       await at.enable()
       await undo(at, await promised(at, "update photo set title = 'b' where id = 1"))
       await expect(promised(at, "update photo set title = 'b' where id = 2")).rejects.toThrow(
@@ -220,10 +268,12 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
 
     test('what no trigger can see or no rollback can reach is refused', async () => {
       await rows('create table parent (id int primary key, name text)')
-      await rows('create table child (id int primary key references parent (id) on delete cascade)')
+      await rows(
+        'create table child (id int primary key, foreign key (id) references parent (id) on delete cascade)',
+      )
       await rows('create table loose (id int primary key) engine MyISAM')
       await rows("insert into parent values (1, 'a')")
-      const at = mariadbAtResource(pool)
+      const at = mysqlAtResource(pool)
       await at.enable()
       await expect(promised(at, 'delete from parent')).rejects.toThrow('cascades to child')
       await expect(promised(at, 'insert ignore into loose values (1)')).rejects.toThrow('InnoDB')
@@ -253,7 +303,7 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
           'create table owner (id int primary key)',
           'insert into near values (1, 100)',
           'insert into owner values (1)',
-          'create table far.pet (id int primary key references own.owner (id) on delete cascade)',
+          'create table far.pet (id int primary key, foreign key (id) references own.owner (id) on delete cascade)',
           'insert into far.pet values (1)',
           'create view far_sum as select * from far.sum',
           'create view outer_sum as select * from far_sum',
@@ -264,13 +314,13 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
           'create view taking as select by_call() as one',
           'create function far.clear() returns int begin delete from sum; return 1; end',
           'create view far.clearing as select far.clear() as one',
-          "create procedure built() execute immediate concat('delete from f', 'ar.sum')",
+          "create procedure built() begin set @built = concat('delete from f', 'ar.sum'); prepare built from @built; execute built; end",
           'create function far.spend() returns int begin delete from sum; return 1; end',
           'create function spend() returns int begin update near n set n.amount = 1; return 1; end',
           "create function far.peek() returns int return (select replace(total, '0', '1') from sum)",
         ])
           await rows(sql)
-        await mariadbAtResource(pool).enable()
+        await mysqlAtResource(pool).enable()
       })
       const contents = () => rows('select total, amount from far.sum, near, far.pet')
 
@@ -287,7 +337,7 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
         'select * from far.clearing',
         'delete from owner',
       ])('`%s` is refused', async (sql) => {
-        await expect(promised(mariadbAtResource(pool), sql)).rejects.toMatchObject({
+        await expect(promised(mysqlAtResource(pool), sql)).rejects.toMatchObject({
           code: 'cannot-undo',
         })
         expect(await contents()).toEqual([{ total: 100, amount: 100 }])
@@ -303,7 +353,7 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
           fixture.server.url.replace(/\w+$/, 'own').replace('root@', 'modest@'),
         )
         onTestFinished(() => modest.end())
-        const [at, heard] = [mariadbAtResource(modest), warnings()]
+        const [at, heard] = [mysqlAtResource(modest), warnings()]
         for (const sql of ['select spend()', 'update near_view set amount = 0', 'select spend()'])
           await undo(at, await promised(at, sql))
         expect(await contents()).toEqual([{ total: 100, amount: 100 }])
@@ -319,7 +369,7 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
         'update near set amount = far.peek()',
         'select spend()',
       ])('`%s` runs, and is undone', async (sql) => {
-        const at = mariadbAtResource(pool)
+        const at = mysqlAtResource(pool)
         const branch = await promised(at, sql)
         expect(await contents()).not.toEqual([{ total: 100, amount: 100 }])
         await undo(at, branch)

@@ -1,9 +1,9 @@
 /** AT tells names apart exactly where the server does. */
-import { hasServer, type RunningServer, startServer, usesMysql } from '@lockstep/servers'
+import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { createPool, type Pool } from 'mysql2/promise'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { accentless, caseless } from '../../src/at/autocommit/names.ts'
-import { mariadbAtResource } from '../../src/index.ts'
+import { mysqlAtResource } from '../../src/index.ts'
 import { promised, undo } from '../at/autocommit-cases.ts'
 
 /** Starts a server with this `lower_case_table_names`, and enables AT in its database `test`. */
@@ -12,19 +12,23 @@ function serving(mode: string, schema: readonly string[]) {
   let pool: Pool
   const rows = async (sql: string) => (await pool.query(sql))[0] as Record<string, string>[]
   beforeAll(async () => {
-    const settings = { 'lower-case-table-names': mode, 'debug-no-sync': '1' }
+    const settings = {
+      'lower-case-table-names': mode,
+      'loose-debug-no-sync': '1',
+      'log-bin-trust-function-creators': '1',
+    }
     server = await startServer('mariadb', { settings })
     pool = createPool(server.url)
     for (const sql of schema) await rows(sql)
-    await mariadbAtResource(pool).enable()
+    await mysqlAtResource(pool).enable()
   })
   afterAll(() => pool.end().then(() => server.stop()))
   return {
     rows,
     expectRefused: (sql: string) =>
-      expect(promised(mariadbAtResource(pool), sql)).rejects.toMatchObject({ code: 'cannot-undo' }),
+      expect(promised(mysqlAtResource(pool), sql)).rejects.toMatchObject({ code: 'cannot-undo' }),
     expectUndone: async (sql: string) => {
-      const at = mariadbAtResource(pool)
+      const at = mysqlAtResource(pool)
       const contents = () => rows('select * from account')
       const before = await contents()
       const branch = await promised(at, sql)
@@ -40,7 +44,7 @@ const account = (name: string) => [
   `insert into ${name} values (1, 100)`,
 ]
 
-describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB', () => {
+describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
   describe('where the case of names counts', () => {
     const others = ['Test', 'tést', 'Sys', 'डेटा']
     const { rows, expectRefused, expectUndone } = serving('0', [
@@ -48,8 +52,8 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB', () => {
       ...['account', 'owner', 'Test.wallet'].flatMap(account),
       'create table ACCOUNT (code int primary key)',
       'create table plain (code int primary key)',
-      'create table Test.pet (id int primary key references test.owner (id) on delete cascade)',
-      'create table card (id int primary key references Test.account (id) on delete cascade)',
+      'create table Test.pet (id int primary key, foreign key (id) references test.owner (id) on delete cascade)',
+      'create table card (id int primary key, foreign key (id) references Test.account (id) on delete cascade)',
       'create view Account as select * from Test.account',
       'create view accented as select * from tést.account',
       'create function café() returns int begin delete from Test.wallet; return 1; end',
@@ -79,10 +83,11 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB', () => {
 
     test('names that the server takes for one have one key', async () => {
       const all =
-        await rows(`select letter, lower(letter) as lower, hex(weight_string(letter)) as weight
-        from (select convert(char(seq using ucs2) using utf8mb3) collate utf8mb3_general_ci as letter
-          from seq_256_to_65533 where seq not between 55296 and 57343
-          union all select convert(char(seq using latin1) using utf8mb3) from seq_48_to_255) letters`)
+        await rows(`with recursive digit (n) as (select 0 union all select n + 1 from digit where n < 255),
+          codes (code) as (select high.n * 256 + low.n from digit high, digit low)
+        select letter, lower(letter) as lower, hex(weight_string(letter)) as weight
+        from (select convert(char(code using ucs2) using utf8mb3) collate utf8mb3_general_ci as letter
+          from codes where code between 48 and 65533 and code not between 55296 and 57343) letters`)
       const firsts = new Map(all.toReversed().map(({ weight, letter }) => [weight, letter!]))
       const apart = all.filter(
         ({ letter, lower, weight }) =>
@@ -97,7 +102,7 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB', () => {
     const { expectRefused, expectUndone } = serving('1', [
       'create database tést',
       ...['Account', 'Owner', 'tést.account'].flatMap(account),
-      'create table tést.pet (id int primary key references TEST.OWNER (id) on delete cascade)',
+      'create table tést.pet (id int primary key, foreign key (id) references TEST.OWNER (id) on delete cascade)',
       'create view Écart as select * from TÉST.account',
       'create view Own as select * from TEST.ACCOUNT',
     ])

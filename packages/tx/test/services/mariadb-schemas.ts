@@ -1,7 +1,8 @@
+import { usesMysql } from '@lockstep/servers'
 import fc from 'fast-check'
 import type { Pool } from 'mysql2/promise'
 import { expect, test } from 'vitest'
-import { mariadbAtResource } from '../../src/index.ts'
+import { mysqlAtResource } from '../../src/index.ts'
 import { undo } from '../at/autocommit-cases.ts'
 import {
   anyCase,
@@ -28,14 +29,21 @@ export const types = {
   blob: ["x''", "x'00ff5c27'"],
   "enum('2', '1', 'a,b')": ["'1'", "'a,b'"],
   "set('x', 'y')": ["''", "'x,y'"],
-  json: [`'{"b":1,  "b":2}'`],
+  json: [
+    `'{"b":1,  "b":2}'`,
+    "'null'",
+    `json_object('price', 9.90, 'day', date '2024-01-01', 'é', 'a,''🙂')`,
+    'json_array(0.1e0 + 0.2e0, 0.9999999999999999e0, 18446744073709551615)',
+  ],
   date: ["'0000-00-00'", "'9999-12-31'"],
-  'time(6)': ["'-838:59:59.000001'"],
+  'time(6)': ["'-838:59:58.000001'"],
   'datetime(6)': ["'2024-03-31 02:30:00.000007'"],
   'timestamp(6) null': ["'2024-10-27 02:30:00.5'", '0'],
   'timestamp(6) null on update now(6)': ["'2001-01-01'"],
   point: ['point(0.1, 2)'],
-  inet6: ["'::1'"],
+  ...(usesMysql
+    ? { 'point srid 4326': ["st_geomfromtext('point(1 2)', 4326)"] }
+    : { inet6: ["'::1'"] }),
 }
 
 const flavor: SqlFlavor = {
@@ -60,6 +68,7 @@ const flavor: SqlFlavor = {
     `int as (${code} * 2) virtual`,
     'int auto_increment unique',
     'int invisible default 7',
+    'double default (rand())',
     'timestamp(6) null default now(6) on update now(6)',
   ],
   actions: ['restrict', 'no action', 'cascade', 'set null'],
@@ -67,7 +76,7 @@ const flavor: SqlFlavor = {
     'engine InnoDB',
     'default character set latin1',
     'engine MyISAM',
-    'with system versioning',
+    ...(usesMysql ? [] : ['with system versioning']),
   ],
   statements: [
     ({ into }) => `replace ${into}`,
@@ -103,7 +112,7 @@ export function mariadbSchemasHold(pool: () => Pool): void {
   test('a rollback restores any tables exactly, or their change was refused', {
     timeout: searchMs,
   }, async () => {
-    const resource = mariadbAtResource(pool(), { lockWaitMs: 0 })
+    const resource = mysqlAtResource(pool(), { lockWaitMs: 0 })
     let [runs, undone] = [0, 0]
     let made: readonly Table[] = []
     const property = fc.asyncProperty(anyCase(flavor), async ({ tables, statements }) => {

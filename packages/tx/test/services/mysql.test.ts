@@ -1,7 +1,7 @@
 import { hasServer, usesMysql } from '@lockstep/servers'
 import { createPool } from 'mysql2/promise'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { Coordinator, mariadbAtResource, MysqlResource } from '../../src/index.ts'
+import { Coordinator, MysqlResource } from '../../src/index.ts'
 import { transactionsOf } from '../../src/local/transactions-of.ts'
 import { MemoryLog } from '../memory-resource.ts'
 import { closeBanks, openBanks, type Session, transfer } from './bank.ts'
@@ -29,11 +29,6 @@ describe.skipIf(!hasServer('mariadb'))('in two MariaDB databases', () => {
       (coordinator) => coordinator.close().then(() => 'opens'),
       (error: Error) => error.message,
     )
-
-  test('only MySQL refuses AT, and says so', async () => {
-    const said = await opening(mariadbAtResource(poolFor('root')))
-    expect(said).toMatch(usesMysql ? /AT needs MariaDB/ : /^opens$/)
-  })
 
   test('only MySQL needs a right for recovery, which the refusal names', async () => {
     for (const sql of ['create user shop', 'grant all on test.* to shop'])

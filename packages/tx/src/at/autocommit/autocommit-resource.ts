@@ -3,7 +3,7 @@
  *
  * 1. T1 commits a change of a row, and keeps the global lock of the row.
  * 2. T2 changes the row, finds the global lock, and rolls back to a savepoint.
- * 3. MariaDB still keeps the row locked for T2, and SQLite the whole database. So T1 cannot be undone.
+ * 3. InnoDB still keeps the row locked for T2, and SQLite the whole database. So T1 cannot be undone.
  *
  * Therefore each statement is a local transaction of its own, and waits without any database lock. Triggers
  * write the undo records, and an undo record is the global lock of its row.
@@ -71,7 +71,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
     await this.#setTriggers('off')
   }
 
-  /** @throws {DriverError} `unsupported-server` for MySQL. */
+  /** @throws {DriverError} `unsupported-server` for a MySQL before 8.0.29. */
   check(): Promise<void> {
     return this.#engine.check()
   }
@@ -143,20 +143,24 @@ export class AutocommitResource<Session> implements Resource<Session> {
   #undo(branch: string, rules: AtRules): Promise<BranchEnd> {
     const engine = this.#engine
     const { forUpdate } = this.#database.dialect
-    return this.#markers.transaction(async (run) => {
+    return this.#withFixedSettings(async (run) => {
       const marker = await this.#markers.fence(run, branch)
       if (marker !== 'open') return marker
-      const options = {
-        plainRun: run,
-        engine,
-        forUpdate,
-        branch,
-        rules,
-        tables: await engine.tables(run),
-      }
+      const options = { engine, forUpdate, branch, rules, tables: await engine.tables(run) }
       await undoChanges(new LiteralUndo({ ...options, run: await engine.beginUndo(run) }), rules)
       return await this.#end(run, branch, 'rolled-back')
     }, longWorkMs)
+  }
+
+  /** A local transaction that the settings of its connection do not affect. */
+  #withFixedSettings<Value>(
+    work: (run: Statement) => Promise<Value>,
+    timeoutMs?: Milliseconds,
+  ): Promise<Value> {
+    return this.#markers.transaction(
+      (run) => this.#engine.withFixedSettings(run, () => work(run)),
+      timeoutMs,
+    )
   }
 
   /** Frees the global locks. */
@@ -167,7 +171,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
   }
 
   async #setTriggers(state: 'on' | 'off'): Promise<readonly string[]> {
-    const refusals = await this.#markers.transaction(
+    const refusals = await this.#withFixedSettings(
       (run) => setTriggers(this.#engine, run, state),
       longWorkMs,
     )
@@ -184,7 +188,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
 
   async #freshCatalog(): Promise<Catalog> {
     const until = (this.#options.clock ?? systemClock).elapsed() + catalogMs
-    const found = await this.#markers.transaction((run) => catalogOf(this.#engine, run))
+    const found = await this.#withFixedSettings((run) => catalogOf(this.#engine, run))
     this.#catalog = { found, until }
     if (found.unguardedTable !== undefined) {
       this.#warnOnce(

@@ -133,7 +133,7 @@ export class AutocommitStatements<Session> {
     const rows = this.#recorded.rows + Number(added['count'])
     const bytes = this.#recorded.bytes + Number(added['bytes'])
     if (Number(added['misfits']) > 0) {
-      const text = `the image of a row takes twice its size, and may have ${String(added['room'])} bytes. Move large values to a table of their own, or raise MariaDB's max_allowed_packet`
+      const text = `the image of a row takes twice its size, and may have ${String(added['room'])} bytes. Move large values to a table of their own, or raise the server's max_allowed_packet`
       throw new TxError('cannot-undo', text)
     }
     if (rows > rowsMax || bytes > bytesMax) {

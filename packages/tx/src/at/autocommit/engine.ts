@@ -64,7 +64,7 @@ export type Execute<Session> = <Result>(
   send: (session: Session, sql: string, values: unknown) => Promise<Result>,
 ) => Promise<Result>
 
-/** The differences between MariaDB and SQLite in how triggers capture row images. */
+/** The differences between MySQL (with MariaDB) and SQLite in how triggers capture row images. */
 export interface Engine {
   /** Statements that create `lockstep_change` and everything else that the triggers need. */
   readonly schema: readonly string[]
@@ -74,7 +74,7 @@ export interface Engine {
   readonly branch: string
   /** An expression for the maximum size in bytes of one image. The statement that restores a row holds a whole one. */
   readonly imageBytesMax: string
-  /** Rejects if the server is of another product. */
+  /** Rejects if the server is too old. */
   check(): Promise<void>
   names(run: Statement): Promise<Names>
   tables(run: Statement): Promise<readonly Table[]>
@@ -97,10 +97,10 @@ export interface Engine {
   failIf(condition: string, text: string): string
   /** Runs work while the triggers record its changes for the branch. */
   recording<Value>(run: Statement, branch: string, work: () => Promise<Value>): Promise<Value>
-  /** Wraps a statement so that session settings do not affect it. A trigger keeps the settings of its creation. */
-  withFixedSettings(sql: string): string
-  /** Like `withFixedSettings`, without foreign keys. Only for a server that cannot delete a row that refers to itself. */
-  withoutForeignKeys?(sql: string): string
+  /** Runs work that the connection's settings must not affect. A trigger keeps the settings of its creation. */
+  withFixedSettings<Value>(run: Statement, work: () => Promise<Value>): Promise<Value>
+  /** Runs a statement without foreign keys. Only for a server that cannot delete a row that refers to itself. */
+  withoutForeignKeys?(run: Statement, sql: string): Promise<unknown>
   /** Sets up a local transaction for a rollback. Returns the runner for its statements. */
   beginUndo(run: Statement): Promise<Statement>
 }

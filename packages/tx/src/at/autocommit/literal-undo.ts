@@ -12,13 +12,13 @@ import {
   quoted,
   type Table,
 } from './engine.ts'
+import { copiedJson, jsonColumnsOf } from './json-copies.ts'
 
 /** The context of one branch's rollback. */
 interface UndoOptions {
   readonly engine: Engine
-  /** `plainRun`, as wrapped by `Engine.beginUndo`. */
+  /** The runner from `Engine.beginUndo`. */
   readonly run: Statement
-  readonly plainRun: Statement
   readonly tables: readonly Table[]
   readonly forUpdate: string
   readonly branch: string
@@ -35,6 +35,8 @@ export class LiteralUndo implements UndoTransaction {
   readonly #foreignKeys = new Map<string, readonly ForeignKeyColumn[]>()
   /** The oldest change of each row that is not fully undone yet. */
   readonly #pending = new Map<string, RowChange>()
+  /** The position of each change's undo record. */
+  readonly #positions = new Map<RowChange, string>()
   #group: readonly RowChange[] = []
 
   constructor(options: UndoOptions) {
@@ -42,16 +44,22 @@ export class LiteralUndo implements UndoTransaction {
   }
 
   async changes(): Promise<readonly RowChange[]> {
-    const { run, branch } = this.#options
-    const sql = 'select * from lockstep_change where branch = ? order by position desc'
-    const changes = (await run(sql, [branch])).map((row) => ({
-      table: String(row['relation']),
-      key: String(row['row_key']),
-      before: row['image_before'] as Image,
-      after: row['image_after'] as Image,
-    }))
-    for (const change of changes) this.#pending.set(rowOf(change), change)
-    return changes
+    const { run, branch, tables } = this.#options
+    const withJson = tables.filter((table) => jsonColumnsOf(table).length > 0)
+    const sql = `select position, relation, row_key, image_before, image_after
+      from lockstep_change where branch = ? order by position desc`
+    for (const row of await run(sql, [branch])) {
+      const change = {
+        table: String(row['relation']),
+        key: String(row['row_key']),
+        before: row['image_before'] as Image,
+        after: row['image_after'] as Image,
+        isInexact: withJson.some(({ name }) => name === row['relation']),
+      }
+      this.#positions.set(change, String(row['position']))
+      this.#pending.set(rowOf(change), change)
+    }
+    return [...this.#positions.keys()]
   }
 
   async lock(changes: readonly RowChange[]): Promise<readonly Image[]> {
@@ -90,7 +98,7 @@ export class LiteralUndo implements UndoTransaction {
   }
 
   async #write(change: RowChange): Promise<void> {
-    const { engine, run, plainRun } = this.#options
+    const { engine, run } = this.#options
     const sql = this.#restoreStatement(change, await this.#imageNow(change))
     const keys = engine.withoutForeignKeys === undefined ? [] : await this.#keysTo(change.table)
     const children = keys.some(({ child }) => child === change.table)
@@ -98,9 +106,7 @@ export class LiteralUndo implements UndoTransaction {
       : []
     // InnoDB lets a row refer to itself, and then counts that as a reason to keep the row as it is.
     const isOwnChild = children.length > 0 && children.every((one) => rowOf(one) === rowOf(change))
-    await (isOwnChild && engine.withoutForeignKeys
-      ? plainRun(engine.withoutForeignKeys(sql))
-      : run(sql))
+    await (isOwnChild && engine.withoutForeignKeys ? engine.withoutForeignKeys(run, sql) : run(sql))
   }
 
   async #keysTo(table: string): Promise<readonly ForeignKeyColumn[]> {
@@ -134,13 +140,20 @@ export class LiteralUndo implements UndoTransaction {
   }
 
   #restoreStatement(change: RowChange, now: Image): string {
-    const table = quoted(change.table)
-    if (change.before === null) return `delete from ${table} ${this.#where(change)}`
-    const { columns } = this.#tableOf(change)
-    const sets = equations(change, columns, change.before)
-    if (now !== null) return `update ${table} set ${sets.join(', ')} ${this.#where(change)}`
-    const names = columns.map(({ name }) => quoted(name))
-    return `insert into ${table} (${names.join(', ')}) values (${change.before})`
+    const name = quoted(change.table)
+    if (change.before === null) return `delete from ${name} ${this.#where(change)}`
+    const table = this.#tableOf(change)
+    const { columns } = table
+    const literals = literalsOf(change, columns, change.before)
+    const values = columns.map((column, at) =>
+      jsonColumnsOf(table).includes(column) && literals[at] !== 'null'
+        ? copiedJson(table, column, String(this.#positions.get(change)))
+        : literals[at],
+    )
+    if (now !== null)
+      return `update ${name} set ${equations(columns, values).join(', ')} ${this.#where(change)}`
+    const names = columns.map((column) => quoted(column.name))
+    return `insert into ${name} (${names.join(', ')}) values (${values.join()})`
   }
 
   async #imageNow(change: RowChange): Promise<Image> {
@@ -153,7 +166,8 @@ export class LiteralUndo implements UndoTransaction {
   }
 
   #where(change: RowChange): string {
-    return `where ${equations(change, keyOf(this.#tableOf(change)), change.key).join(' and ')}`
+    const key = keyOf(this.#tableOf(change))
+    return `where ${equations(key, literalsOf(change, key, change.key)).join(' and ')}`
   }
 
   #tableOf(change: RowChange): Table {
@@ -163,8 +177,8 @@ export class LiteralUndo implements UndoTransaction {
   }
 }
 
-/** `column = literal` for each column. */
-function equations(
+/** The literal of each column in an image. */
+function literalsOf(
   change: RowChange,
   columns: readonly Column[],
   image: string,
@@ -172,6 +186,14 @@ function equations(
   const values = image.split(',')
   if (values.length !== columns.length || !values.every((one) => literal.test(one)))
     throw schemaMismatch(change)
+  return values
+}
+
+/** `column = value` for each column. */
+function equations(
+  columns: readonly Column[],
+  values: readonly (string | undefined)[],
+): readonly string[] {
   return columns.map(({ name }, at) => `${quoted(name)} = ${values[at]}`)
 }
 

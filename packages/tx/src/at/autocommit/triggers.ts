@@ -11,6 +11,7 @@ import {
   type RowEvent,
   type Table,
 } from './engine.ts'
+import { jsonColumnsOf, jsonCopyOf } from './json-copies.ts'
 import type { Names } from './names.ts'
 
 /** A trigger that records an event or refuses it. Its name has a hash of its definition. */
@@ -39,8 +40,7 @@ export async function setTriggers(
   for (const name of present)
     if (!names.has(name)) await run(`drop trigger if exists ${quoted(name)}`)
   for (const { name, definition } of wanted)
-    if (!present.has(name))
-      await run(engine.withFixedSettings(`create trigger if not exists ${name} ${definition}`))
+    if (!present.has(name)) await run(`create trigger if not exists ${name} ${definition}`)
   const reasons = tables.flatMap((table) =>
     events.flatMap((event) => refusalOf(table, event) ?? []),
   )
@@ -143,13 +143,15 @@ function guardOf(table: Table, event: RowEvent, body: string): Trigger {
 function recordingStatements(engine: Engine, table: Table, event: RowEvent): readonly string[] {
   const row = event === 'insert' ? 'new' : 'old'
   const key = imageOf(engine, row, keyOf(table))
-  const values = [
-    engine.branch,
-    engine.text(table.name),
-    key,
-    event === 'insert' ? 'null' : imageOf(engine, 'old', table.columns),
-    event === 'delete' ? 'null' : imageOf(engine, 'new', table.columns),
-  ]
+  const record = {
+    branch: engine.branch,
+    relation: engine.text(table.name),
+    row_key: key,
+    image_before: event === 'insert' ? 'null' : imageOf(engine, 'old', table.columns),
+    image_after: event === 'delete' ? 'null' : imageOf(engine, 'new', table.columns),
+    ...(event !== 'insert' &&
+      jsonColumnsOf(table).length > 0 && { json_before: jsonCopyOf(table) }),
+  }
   // SQLite allows null in some primary keys.
   const faults = keyOf(table).map(({ name }) => `${row}.${quoted(name)} is null`)
   if (event === 'update') faults.push(`${key} <> ${imageOf(engine, 'new', keyOf(table))}`)
@@ -158,7 +160,7 @@ function recordingStatements(engine: Engine, table: Table, event: RowEvent): rea
       faults.join(' or '),
       `${refusalMark}the primary key of ${table.name} must not change or be null`,
     ),
-    `insert into lockstep_change (branch, relation, row_key, image_before, image_after) values (${values.join(', ')})`,
+    `insert into lockstep_change (${Object.keys(record).join(', ')}) values (${Object.values(record).join(', ')})`,
   ]
 }
 

@@ -57,7 +57,7 @@ export const sqliteEngine: Engine = {
     await run('delete from lockstep_writer')
     return value
   },
-  withFixedSettings: (sql) => sql,
+  withFixedSettings: (_, work) => work(),
   beginUndo: async (run) => {
     await run('pragma defer_foreign_keys = on')
     // A table with `on conflict replace` would destroy the row of another writer.

@@ -1,5 +1,5 @@
 /**
- * Lets a transaction of another mode respect the global locks of AT in MariaDB.
+ * Lets a transaction of another mode respect the global locks of AT in MySQL and MariaDB.
  *
  * The transaction cannot read those locks itself. Its snapshot may be too old, and a locking read would keep
  * AT from removing them. So triggers record the changed rows in session variables, and before the commit a
@@ -47,7 +47,7 @@ export class GlobalLockCheck {
   readonly #connection: SqlConnection
   /** The ID prefix of the same global transaction's branches. Their locks do not count. */
   readonly #ownPrefix: string | undefined
-  #isRecording: boolean | undefined
+  #isRecording = false
 
   constructor(driver: SqlDriver, connection: SqlConnection, branch: string | undefined) {
     this.#driver = driver
@@ -57,13 +57,12 @@ export class GlobalLockCheck {
 
   /** Call this before each statement of the application. */
   async beforeStatement(): Promise<void> {
-    if (this.#isRecording !== undefined) return
-    this.#isRecording = (await this.#driver.server())?.product !== 'MySQL'
+    if (this.#isRecording) return
+    this.#isRecording = true
     // Under the `sql_mode` EMPTY_STRING_IS_NULL, an empty list would be null.
-    if (this.#isRecording)
-      await this.#connection.query(
-        "set @lockstep_count = 0, @lockstep_rows = ';', @lockstep_wide = ','",
-      )
+    await this.#connection.query(
+      "set @lockstep_count = 0, @lockstep_rows = ';', @lockstep_wide = ','",
+    )
   }
 
   /**
@@ -72,7 +71,7 @@ export class GlobalLockCheck {
    * @throws {TxError} `row-locked`.
    */
   async beforeCommit(): Promise<void> {
-    if (this.#isRecording !== true) return
+    if (!this.#isRecording) return
     const writes = await this.#writes()
     for (const database of new Set(writes.map((one) => one.database)))
       await this.#awaitLocks(writes.filter((one) => one.database === database))

@@ -1,7 +1,7 @@
 /** The database of one service in the test with many kills. */
 import { sqlDriver } from '@lockstep/drivers'
 import {
-  mariadbAtResource,
+  mysqlAtResource,
   MysqlResource,
   PostgresAtResource,
   PostgresResource,
@@ -52,7 +52,7 @@ export function bankOf(pool: Pool | MysqlPool) {
   ]
   return {
     xa: pool instanceof Pool ? new PostgresResource(pool) : new MysqlResource(pool),
-    at: pool instanceof Pool ? new PostgresAtResource(pool) : mariadbAtResource(pool),
+    at: pool instanceof Pool ? new PostgresAtResource(pool) : mysqlAtResource(pool),
     tcc: new TccResource(fences, {
       book: {
         try: async (session, booking: Booking) => void (await insert(session, booking)),
@@ -74,5 +74,5 @@ export async function foundBank(pool: Pool | MysqlPool): Promise<void> {
   await new SqlFences(pool as Pool).create()
   await (pool instanceof Pool
     ? PostgresAtResource.enable(pool, ['account', 'booking'])
-    : mariadbAtResource(pool).enable())
+    : mysqlAtResource(pool).enable())
 }

@@ -1,4 +1,4 @@
-import { DriverError, type SqlDriver } from '@lockstep/drivers'
+import type { SqlDriver } from '@lockstep/drivers'
 import { type Milliseconds, systemClock } from '@lockstep/process'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { quotes } from '../../local/masked-sql.ts'
@@ -9,6 +9,7 @@ import type { NameKey } from '../autocommit/names.ts'
 import { groupBy } from '../group-by.ts'
 import { isSameName, namesOf } from './names.ts'
 import { findCrossDatabasePaths } from './other-databases.ts'
+import { fixedSettings, withSettings } from './settings.ts'
 
 /** What a backslash means in quotes depends on the `sql_mode`. */
 const text = (value: string): string =>
@@ -17,44 +18,33 @@ const text = (value: string): string =>
     : `'${value.replaceAll("'", "''")}'`
 const branch = '@lockstep_branch'
 
-/** Under these settings every stored value can be written again, also a zero in an auto-increment column or a date. */
-const settings = `set statement time_zone = '+00:00', sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES',
-  sql_select_limit = 18446744073709551615, sql_safe_updates = 0`
-const fixedSettings = `${settings} for`
-
 /** To find the foreign keys of other databases, the server opens all their tables. So the result is cached. */
 const outerKeysMs: Milliseconds = 60_000
 
-/** Triggers and catalog of MariaDB. */
-export function mariadbEngine(driver: SqlDriver): Engine {
+/** Triggers and catalog of MySQL and MariaDB. */
+export function mysqlEngine(driver: SqlDriver): Engine {
   let outer: { readonly cascades: Rows; readonly until: Milliseconds } | undefined
   return {
     ...statements,
-    check: () => refuseMysql(driver),
-    crossDatabasePaths: (run, names) =>
-      findCrossDatabasePaths((sql) => run(`${fixedSettings} ${sql}`), statements.quotes, names),
+    // The first version with `create trigger if not exists`.
+    check: () => driver.require('AT', { MySQL: '8.0.29' }),
     clearCache: () => void (outer = undefined),
     async tables(run) {
       if (outer === undefined || outer.until <= systemClock.elapsed()) {
-        const cascades = await run(
-          `${fixedSettings} ${catalog.cascades(`not ${isOwn('constraint_schema')}`)}`,
-        )
+        const cascades = await run(catalog.cascades(`not ${isOwn('constraint_schema')}`))
         outer = { cascades, until: systemClock.elapsed() + outerKeysMs }
       }
-      return tables(run, outer.cascades)
+      const isMysql = (await driver.server())?.product === 'MySQL'
+      return tables(run, isMysql ? 'MySQL' : 'MariaDB', outer.cascades)
     },
   }
 }
 
-async function refuseMysql(driver: SqlDriver): Promise<void> {
-  const server = await driver.server()
-  if (server?.product !== 'MySQL') return
-  const reason = `AT needs MariaDB, but the server is MySQL ${server.version}. Use MysqlResource (XA) or TCC there`
-  throw new DriverError('unsupported-server', reason)
-}
+type Product = 'MySQL' | 'MariaDB'
 
 const statements: Omit<Engine, 'check' | 'tables'> = {
   schema: [
+    // MariaDB skips a comment with a version of MySQL 8.
     `create table if not exists lockstep_change (
       position bigint auto_increment,
       branch varchar(191) not null,
@@ -62,6 +52,7 @@ const statements: Omit<Engine, 'check' | 'tables'> = {
       row_key text not null,
       image_before longtext,
       image_after longtext,
+      /*!80000 json_before json, */
       primary key (branch, position),
       key (position),
       key (relation, row_key(191))
@@ -69,7 +60,8 @@ const statements: Omit<Engine, 'check' | 'tables'> = {
   ],
   quotes: quotes.mysql,
   branch,
-  names: (run) => namesOf((sql) => run(`${fixedSettings} ${sql}`)),
+  names: namesOf,
+  crossDatabasePaths: (run, names) => findCrossDatabasePaths(run, quotes.mysql, names),
   imageBytesMax: '@@max_allowed_packet * 15 div 16',
   foreignKeysTo: async (run, table) =>
     (await run(catalog.foreignKeys, [
@@ -96,14 +88,23 @@ const statements: Omit<Engine, 'check' | 'tables'> = {
     await run(`set ${branch} = null`)
     return value
   },
-  withFixedSettings: (sql) => `${fixedSettings} ${sql}`,
-  withoutForeignKeys: (sql) => `${settings}, foreign_key_checks = 0 for ${sql}`,
-  beginUndo: (run) => Promise.resolve((sql, values) => run(`${fixedSettings} ${sql}`, values)),
+  withFixedSettings: (run, work) => withSettings(run, fixedSettings, work),
+  withoutForeignKeys: (run, sql) => withSettings(run, { foreign_key_checks: '0' }, () => run(sql)),
+  beginUndo: (run) => Promise.resolve(run),
+}
+
+/** Stands for MySQL's `float` and `double`. */
+const mysqlDouble = 'mysql-double'
+
+function typeOf(product: Product, type: string): string {
+  return product === 'MySQL' && (type === 'float' || type === 'double') ? mysqlDouble : type
 }
 
 /** The arguments of a `concat` that writes a value. `type` is a data type, and then a character set. */
 function literalParts(value: string, type: string): string {
   const [name = '', charset] = type.split(' ')
+  // MySQL rounds the text of a double to 22 characters, except in JSON.
+  if (type === mysqlDouble) return `convert(cast(${value} + 0e0 as json) using ascii)`
   // The text of a `float` has too few digits.
   if (name === 'float' || name === 'double') return `${value} + 0e0`
   if (/^(?:(?:tiny|small|medium|big)?int|decimal|year|bit)$/.test(name)) return `${value} + 0`
@@ -117,14 +118,21 @@ function literalParts(value: string, type: string): string {
 
 const isOwn = (schema: string): string => isSameName(schema, 'database()')
 
+/** MySQL's `extra` also says `DEFAULT_GENERATED`, for a plain column whose default is an expression. */
+const isGenerated: Readonly<Record<Product, string>> = {
+  MySQL: "generation_expression <> ''",
+  MariaDB: "is_generated <> 'NEVER'",
+}
+
 const catalog = {
   tables: `select table_name as relation, engine = 'InnoDB' and table_type = 'BASE TABLE' as plain
     from information_schema.tables
     where table_schema = database() and table_type in ('BASE TABLE', 'SYSTEM VERSIONED') order by table_name`,
-  columns: `select table_name as relation, column_name as name, column_key as role,
-      concat_ws(' ', data_type, character_set_name) as type
-    from information_schema.columns
-    where table_schema = database() and is_generated = 'NEVER' order by ordinal_position`,
+  columns: (
+    product: Product,
+  ): string => `select table_name as relation, column_name as name, column_key as role,
+      concat_ws(' ', data_type, character_set_name) as type, ${isGenerated[product]} as is_computed
+    from information_schema.columns where table_schema = database() order by ordinal_position`,
   triggers: `select event_object_table as relation, trigger_name as name
     from information_schema.triggers where event_object_schema = database()`,
   // In AT a primary key never changes, so an update can cascade only from another key.
@@ -155,23 +163,28 @@ function byTable(key: NameKey, rows: Rows): (table: string) => Rows {
   return (table) => groups.get(key(table)) ?? []
 }
 
-async function tables(run: Statement, outerCascades: Rows): Promise<readonly Table[]> {
-  const read = (sql: string): Promise<Rows> => run(`${fixedSettings} ${sql}`)
-  const { key } = await namesOf(read)
-  const columns = byTable(key, await read(catalog.columns))
-  const triggers = byTable(key, await read(catalog.triggers))
+async function tables(
+  run: Statement,
+  product: Product,
+  outerCascades: Rows,
+): Promise<readonly Table[]> {
+  const { key } = await namesOf(run)
+  // In this order, `enable` cannot take the triggers for newer columns for outdated ones.
+  const triggers = byTable(key, await run(catalog.triggers))
+  const columns = byTable(key, await run(catalog.columns(product)))
   const cascades = byTable(key, [
-    ...(await read(catalog.cascades('constraint_schema = database()'))),
+    ...(await run(catalog.cascades('constraint_schema = database()'))),
     ...outerCascades,
   ])
-  return (await read(catalog.tables)).map(({ relation, plain }) => {
+  return (await run(catalog.tables)).map(({ relation, plain }) => {
     const name = String(relation)
+    const stored = columns(name).filter((one) => Number(one['is_computed']) === 0)
     return {
       name,
-      columns: columns(name).map((one) => ({
+      columns: stored.map((one) => ({
         name: String(one['name']),
         isKey: one['role'] === 'PRI',
-        type: String(one['type']),
+        type: typeOf(product, String(one['type'])),
       })),
       triggers: triggers(name).map((one) => String(one['name'])),
       cascadesIf: (event, isKeyChanged) => {
@@ -181,9 +194,11 @@ async function tables(run: Statement, outerCascades: Rows): Promise<readonly Tab
       },
       refusalOf: (event) => {
         if (Number(plain) !== 1) return `${name} is not a plain table of InnoDB`
+        if (columns(name).some((one) => one['role'] === 'PRI' && !stored.includes(one)))
+          return `the primary key of ${name} has a generated column`
         const child = cascades(name).find((row) => Number(row[`on_${event}`]) === 1)
         if (child === undefined) return undefined
-        return `each ${event} in ${name} cascades to ${String(child['name'])}, and MariaDB runs no trigger for that`
+        return `each ${event} in ${name} cascades to ${String(child['name'])}, and ${product} runs no trigger for that`
       },
     }
   })

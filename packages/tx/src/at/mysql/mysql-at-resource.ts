@@ -9,23 +9,24 @@ import {
 import { AutocommitResource } from '../autocommit/autocommit-resource.ts'
 import type { Execute } from '../autocommit/engine.ts'
 import type { AtOptions } from '../../local/lock-wait.ts'
-import { mariadbEngine } from './mariadb-engine.ts'
+import { mysqlEngine } from './mysql-engine.ts'
 
 /**
- * A MariaDB database that commits each statement immediately, and can undo it later (AT). `enable` sets up
+ * A MySQL or MariaDB database that commits each statement immediately, and can undo it later (AT). `enable` sets up
  * the database, and `resolve` completes a rollback that found a dirty write.
  *
  * The pool is one of `mysql2/promise`. Two statements of a session can run on different connections.
+ * MySQL must be 8.0.29 or later. It shows triggers only to an account with the `TRIGGER` privilege, so AT needs that.
  *
- * A row's image takes twice its size, and must fit `max_allowed_packet`. Cascades and tables outside InnoDB are
- * refused. So is a statement that may change another database, also through a view, a routine, or a foreign key
+ * A row's image takes twice its size, and must fit `max_allowed_packet`. Cascades, tables outside InnoDB and
+ * generated key columns are refused. So is a statement that may change another database, also through a view, a routine, or a foreign key
  * that the user can see. An unreadable definition causes one warning, unless it is declared `READS SQL DATA` or
  * `NO SQL`.
  *
  * Other modes check the global locks at their commit, on a second connection, so their users must be able to read
  * `lockstep_change`. After a cascade, or beyond 1,000 rows, they wait for every lock of the database.
  */
-export function mariadbAtResource<Connection extends MysqlConnection>(
+export function mysqlAtResource<Connection extends MysqlConnection>(
   pool: MysqlSource<Connection>,
   options: AtOptions = {},
 ): AutocommitResource<MysqlSession<Connection>> {
@@ -33,7 +34,7 @@ export function mariadbAtResource<Connection extends MysqlConnection>(
   const database = new MysqlTransactions<Connection>(pool, { isolation: 'read committed' })
   const resource = new AutocommitResource(
     database,
-    mariadbEngine(database.builtOn),
+    mysqlEngine(database.builtOn),
     sessionOf<Connection>,
     options,
   )
