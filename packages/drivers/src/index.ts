@@ -8,6 +8,7 @@ export type { RedisCommands, RedisDriver } from './redis/port.ts'
 export { type RedisClient, redisDriver, type RedisOptions } from './redis/redis-driver.ts'
 export { type SqlFailure, sqlFailureOf } from './sql/failures.ts'
 export {
+  type MysqlCallbackPool,
   type MysqlClient,
   type MysqlConnection,
   mysqlDriver,

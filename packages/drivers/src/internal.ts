@@ -11,6 +11,7 @@ export {
 } from './server-risks.ts'
 export { checkSqlServer, DurableSql } from './sql/durable-sql.ts'
 export { isPermissionDenied } from './sql/failures.ts'
+export { isAutocommitted } from './sql/mysql-formats.ts'
 export { backendOf, handshakeIdOf, hasPooler, isProxied, sharesBackends } from './sql/pooler.ts'
 export { forcedFlush, unflushedSequence } from './sql/postgres-flush.ts'
 export { afterPin } from './sql/postgres-pin.ts'

@@ -6,7 +6,7 @@ export type SqlFailure =
   | 'missing-transaction'
   /** The key, or the object that was to be created, exists already. */
   | 'duplicate'
-  /** The server rolled the transaction back, for a deadlock or a serialization failure. It may be retried. */
+  /** The transaction has met a deadlock or a serialization failure. It may be retried from its beginning. */
   | 'conflict'
   /** Another connection has locked the SQLite database. The statement changed nothing. */
   | 'busy'
@@ -36,6 +36,7 @@ const ofPostgres: Readonly<Record<string, SqlFailure>> = {
 }
 
 const ofMysql: Readonly<Record<string, SqlFailure>> = {
+  ER_CHECKREAD: 'conflict',
   ER_DUP_ENTRY: 'duplicate',
   ER_DUP_KEYNAME: 'duplicate',
   ER_LOCK_DEADLOCK: 'conflict',
@@ -53,9 +54,13 @@ const byCode: ReadonlyMap<unknown, SqlFailure> = new Map(
 /** SQLITE_BUSY and SQLITE_LOCKED. The upper bits of a code say why. */
 const sqliteBusy: ReadonlySet<number> = new Set([5, 6])
 
+/** SQLITE_BUSY_SNAPSHOT: another connection has written since this transaction's first read, so waiting cannot help. */
+const sqliteOldSnapshot = 517
+
 /** Classifies an error of `pg`, PGlite, `mysql2` or `node:sqlite`. `undefined` for every other failure. */
 export function sqlFailureOf(error: unknown): SqlFailure | undefined {
   const { code, errcode, message } = Object(error) as Readonly<Record<string, unknown>>
+  if (errcode === sqliteOldSnapshot) return 'conflict'
   if (typeof errcode === 'number' && sqliteBusy.has(errcode & 0xff)) return 'busy'
   // SQLite has one code for all errors in a statement, and PostgreSQL none for this race in its catalog.
   if (/no such table/.test(String(message))) return 'missing-table'

@@ -36,6 +36,11 @@ export function leavesTransaction([result]: MysqlReply): boolean {
   return (serverStatus & (inTransaction | autocommitOn)) !== autocommitOn
 }
 
+/** Whether a statement has committed by itself. A reply with rows does not tell. */
+export function isAutocommitted(reply: MysqlReply): boolean {
+  return !Array.isArray(reply[0]) && !leavesTransaction(reply)
+}
+
 /** The rows by column name, whatever the client's `rowsAsArray` and `nestTables` are. */
 export function plainResult(reply: MysqlReply): SqlResult {
   const [rows, fields] = reply

@@ -33,6 +33,11 @@ export interface MysqlPool<Connection extends MysqlConnection = MysqlConnection>
   getConnection(): Promise<Connection>
 }
 
+/** A pool of `mysql2` with callbacks, such as `mysqlOrmPool` returns. */
+export interface MysqlCallbackPool {
+  promise(): MysqlPool
+}
+
 /** Options of `mysqlDriver`. */
 export interface MysqlOptions {
   /** True refuses a server that could lose a commit, and false accepts it. By default it causes one warning. */
@@ -45,11 +50,11 @@ export function mysqlDriver<Connection extends MysqlConnection>(
   options?: MysqlOptions,
 ): SqlDriver<Connection>
 export function mysqlDriver(
-  client: MysqlPool | MysqlClient,
+  client: MysqlPool | MysqlCallbackPool | MysqlClient,
   options?: MysqlOptions,
 ): SqlDriver<MysqlClient>
 export function mysqlDriver(
-  given: MysqlPool | MysqlClient,
+  given: MysqlPool | MysqlCallbackPool | MysqlClient,
   options?: MysqlOptions,
 ): SqlDriver<MysqlClient> {
   // As the callback of `map`, this function gets an index here.
@@ -57,9 +62,11 @@ export function mysqlDriver(
   return driverFor(given, () => adapterOf(given), options?.checksServer)
 }
 
-function adapterOf(given: MysqlPool | MysqlClient): SqlAdapter<MysqlClient> {
+function adapterOf(given: MysqlPool | MysqlCallbackPool | MysqlClient): SqlAdapter<MysqlClient> {
   // Converts the callback API of `mysql2` to its promise API.
-  const client = (given as { promise?(): MysqlPool | MysqlClient }).promise?.() ?? given
+  const client =
+    (given as { promise?(): MysqlPool | MysqlClient }).promise?.() ??
+    (given as MysqlPool | MysqlClient)
   const isMysql2 = hasMethods(client, 'escapeId')
   if (!('getConnection' in client)) {
     const direct = runnerOf(client)

@@ -2,7 +2,7 @@ import { DriverError } from '../driver-error.ts'
 import { hasMethods } from '../methods.ts'
 import { statementsOnly } from './adapter.ts'
 import { driverFor } from './common-driver.ts'
-import { type MysqlClient, mysqlDriver, type MysqlPool } from './mysql.ts'
+import { type MysqlCallbackPool, type MysqlClient, mysqlDriver, type MysqlPool } from './mysql.ts'
 import type { PgliteClient } from './pglite.ts'
 import type { SqlDriver, SqlStatements } from './port.ts'
 import { type PostgresClient, postgresDriver, type PostgresPool } from './postgres.ts'
@@ -16,6 +16,7 @@ export type SqlClient =
   | PostgresClient
   | PgliteClient
   | MysqlPool
+  | MysqlCallbackPool
   | MysqlClient
   | SqliteClient
 

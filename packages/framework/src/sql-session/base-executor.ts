@@ -7,6 +7,8 @@ import type { Transaction } from './transaction.ts'
 export interface Executor {
   query(query: Query, key: string): Promise<readonly Row[]>
   update(statement: UpdateStatement<never>, sql: BoundSql): Promise<SqlResult>
+  /** Runs a statement that may take a lock. No result that a cache has from before is used after it. */
+  lock(sql: BoundSql): Promise<SqlResult>
   savepoint(): Promise<() => Promise<void>>
   commit(): Promise<void>
   /** `isDirty` says whether the rollback undoes a change. */
@@ -47,6 +49,11 @@ export class BaseExecutor implements Executor {
     this.clearLocalCache()
     const { rows, rowCount } = await this.#transaction.execute(sql)
     return { rows: rows.map(plainRow), rowCount }
+  }
+
+  lock(sql: BoundSql): Promise<SqlResult> {
+    this.clearLocalCache()
+    return this.#transaction.execute(sql)
   }
 
   async savepoint(): Promise<() => Promise<void>> {

@@ -25,6 +25,8 @@ export class CachingExecutor implements Executor {
   protected readonly delegate: Executor
   /** Begins with the first statement of any namespace, as the snapshot of a database does. */
   #caches: TransactionalCaches | undefined
+  /** The lock's last holder clears a cache only after its commit, and never the cache of another process. */
+  #hasLock = false
 
   constructor(delegate: Executor) {
     this.delegate = delegate
@@ -37,7 +39,7 @@ export class CachingExecutor implements Executor {
   async query(query: Query, key: string): Promise<readonly Row[]> {
     const { cache, useCache } = query.statement
     const caches = this.#flushIfRequired({ cache, flushCache: query.flushCache })
-    if (cache === undefined || !useCache || !query.isCacheable)
+    if (cache === undefined || !useCache || !query.isCacheable || this.#hasLock)
       return this.delegate.query(query, key)
     const shared = await caches.get(cache, key, this.hasConnection)
     if (shared !== undefined) return shared
@@ -51,6 +53,12 @@ export class CachingExecutor implements Executor {
     return this.delegate.update(statement, sql)
   }
 
+  lock(sql: BoundSql): Promise<SqlResult> {
+    this.#caches ??= new TransactionalCaches()
+    this.#hasLock = true
+    return this.delegate.lock(sql)
+  }
+
   async savepoint(): Promise<() => Promise<void>> {
     const undo = await this.delegate.savepoint()
     return () => {
@@ -60,6 +68,7 @@ export class CachingExecutor implements Executor {
   }
 
   async commit(): Promise<void> {
+    this.#hasLock = false
     try {
       await this.delegate.commit()
     } catch (error) {
@@ -72,6 +81,7 @@ export class CachingExecutor implements Executor {
   }
 
   async rollback(isDirty: boolean): Promise<void> {
+    this.#hasLock = false
     await this.delegate.rollback(isDirty)
     // A session without changes has read committed rows only. It may still publish them.
     const caches = isDirty ? this.#takeCaches() : this.#caches

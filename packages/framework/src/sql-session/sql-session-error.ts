@@ -12,6 +12,7 @@ import { type ErrorKind, LockstepError } from '@lockstep/process/async'
  * - `not-serializable`: a cache cannot copy a row.
  * - `cache-failed`: the transaction has committed, but a second-level cache may hold stale rows.
  * - `global-transaction`: the statement cannot be part of the current global transaction. Nothing was sent.
+ * - `no-transaction`: `withTransaction` was called outside of a transaction. Nothing was sent.
  * - `closed`: the session is closed.
  */
 export type SqlSessionErrorCode =
@@ -24,6 +25,7 @@ export type SqlSessionErrorCode =
   | 'not-serializable'
   | 'cache-failed'
   | 'global-transaction'
+  | 'no-transaction'
   | 'closed'
 
 const kinds: Readonly<Record<SqlSessionErrorCode, ErrorKind>> = {
@@ -36,6 +38,7 @@ const kinds: Readonly<Record<SqlSessionErrorCode, ErrorKind>> = {
   'not-serializable': 'invalid',
   'cache-failed': 'unavailable',
   'global-transaction': 'invalid',
+  'no-transaction': 'invalid',
   closed: 'closed',
 }
 

@@ -1,3 +1,4 @@
+import type { SqlStatements } from '@lockstep/drivers'
 import type { AmbientTransaction } from '@lockstep/process/internal'
 import type { GlobalAware } from '../transactions/global-transactions.ts'
 import { type TransactionManager, Transactions } from '../transactions/transactions.ts'
@@ -63,6 +64,11 @@ export class SqlSessionTemplate {
   /** Works like `SqlSession.update`. */
   update<P>(statement: UpdateStatement<P>, parameters: P): Promise<SqlResult> {
     return this.#inSession((session) => session.update(statement, parameters))
+  }
+
+  /** Works like `SqlSession.withTransaction`, in the current local or global transaction. */
+  withTransaction<R>(work: (statements: SqlStatements) => Promise<R>): Promise<R> {
+    return this.#inSession((session) => session.withTransaction(work))
   }
 
   async #inSession<R>(work: (session: SqlSession) => Promise<R>): Promise<R> {

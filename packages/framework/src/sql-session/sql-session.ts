@@ -1,5 +1,11 @@
-import type { SqlClient } from '@lockstep/drivers'
-import { checkOptions, option, type OptionRules, Semaphore } from '@lockstep/process/async'
+import type { SqlClient, SqlStatements } from '@lockstep/drivers'
+import {
+  checkOptions,
+  InvalidOptionError,
+  option,
+  type OptionRules,
+  Semaphore,
+} from '@lockstep/process/async'
 import { type AmbientTransaction, enableTransactionTracking } from '@lockstep/process/internal'
 import { isolations } from '../transactions/isolation.ts'
 import { BaseExecutor, type Executor, type LocalCacheScope } from './base-executor.ts'
@@ -137,6 +143,32 @@ export class SqlSession {
     })
   }
 
+  /**
+   * Runs work with plain statements in the session's transaction, as `passSqlFence` does. The work must not call the
+   * session itself. It may take locks, so until the end of the transaction no query gets a result that was cached before.
+   *
+   * @throws {SqlSessionError} `no-transaction` under auto-commit, unless a global transaction is open.
+   */
+  async withTransaction<R>(work: (statements: SqlStatements) => Promise<R>): Promise<R> {
+    const { dialect } = this.#configuration.dataSource
+    if (dialect === undefined)
+      throw new InvalidOptionError('plain statements need a data source with a dialect')
+    this.#admit({ id: 'a fence or another plain statement', cache: undefined }, true, false)
+    if (this.#options.isAutoCommit === true && this.#joinedGlobal() === undefined) {
+      const message =
+        'this needs a transaction, but each statement commits alone; begin one around it'
+      throw new SqlSessionError('no-transaction', message)
+    }
+    const query: SqlStatements['query'] = async (sql, values = []) => {
+      const { rows, rowCount } = await this.executor.lock({ sql, values })
+      return { rows, changed: rowCount, insertId: '' }
+    }
+    return this.#serially(() => {
+      this.#isDirty = this.#options.isAutoCommit !== true
+      return work({ dialect, query })
+    })
+  }
+
   /** Sets a savepoint, and returns a function that rolls back to it. Not for auto-commit. */
   async savepoint(): Promise<() => Promise<void>> {
     this.#joinedGlobal()
@@ -182,7 +214,11 @@ export class SqlSession {
   }
 
   /** Returns whether the statement may see changes of a global transaction. */
-  #admit(statement: MappedStatement<never>, writes: boolean, flushes: boolean): boolean {
+  #admit(
+    statement: Pick<MappedStatement<never>, 'id' | 'cache'>,
+    writes: boolean,
+    flushes: boolean,
+  ): boolean {
     if (writes && this.#options.isReadOnly === true) {
       throw new SqlSessionError(
         'read-only',

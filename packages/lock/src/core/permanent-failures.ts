@@ -14,7 +14,6 @@ const remedies: readonly (readonly [RegExp, string])[] = [
   [/^ERR_INVALID_URL |does not support SSL/, 'check the URL'],
   [/^3D000 /, 'check the name of the database'],
   [/^42P01 .*lock_tokens/, 'call createPostgresLocks once, with the same search_path'],
-  [/^42P01 .*lock_fences/, 'call createSqlFence once, with the same search_path'],
   [/^42501 /, 'grant the role that right'],
   [/^ CROSSSLOT\b/, 'give Redlock independent servers, or give a cluster to redisLocks'],
   [

@@ -1,70 +1,75 @@
-import type { SqlClient, SqlDialect, SqlResult } from '@lockstep/drivers'
+import { type SqlClient, type SqlDialect, sqlFailureOf, type SqlRunner } from '@lockstep/drivers'
 import { unwrappedDriver } from '@lockstep/drivers/internal'
-import { LockError, storeFailure } from '../core/lock-error.ts'
+import { LockstepError, messageOf } from '@lockstep/process/async'
+import { LockError, permanentFailure, storeFailure } from '../core/lock-error.ts'
 import type { Lock } from '../core/locks.ts'
 import { mayPass } from '../core/rules.ts'
-import { savepointIn, type TransactionSession } from './savepoint.ts'
+import type { FenceState } from './fence-state.ts'
+import { passInMysql } from './mysql-fence.ts'
+import { inTransactionOf, type TransactionOwner, type TransactionSession } from './transaction.ts'
 
-interface Statements {
+interface Fence {
   readonly create: string
-  /** Run in this order. Each gets some of the values: the resource, and the token. */
-  readonly pass: readonly (readonly [sql: string, values: readonly ('resource' | 'token')[]])[]
+  pass(database: SqlRunner, resource: string, token: number): Promise<FenceState>
 }
 
-const upsert = (first: string, second: string): Statements['pass'] => [
-  [
-    `insert into lock_fences (resource, token) values (${first}, ${second})
-      on conflict (resource) do update set token = excluded.token
-      where lock_fences.token <= excluded.token
-      returning cast(token as text) as token`,
-    ['resource', 'token'],
-  ],
-]
+/**
+ * Writes the row even for a stale token. PostgreSQL and SQLite then refuse every later writer of that row whose
+ * snapshot is older.
+ */
+function upsert(values: string, greatest: string, lacksUndo: string): Fence['pass'] {
+  const sql = `insert into lock_fences (resource, token) values (${values})
+    on conflict (resource) do update set token = ${greatest}(lock_fences.token, excluded.token)
+    returning cast(token as text) as token, ${lacksUndo} as lacks_undo`
+  return async (database, resource, token) => {
+    const [row] = (await database.query(sql, [resource, String(token)])).rows
+    if (row?.['lacks_undo'] === 't') return { type: 'not-enabled' }
+    return { type: 'locked', highest: Number(row?.['token']) }
+  }
+}
+
+/** An AT branch of `@lockstep/tx` has this setting, and a table that it can undo has this trigger. */
+const lacksUndoInPostgres = `current_setting('lockstep.branch', true) <> '' and not exists (
+  select from pg_trigger where tgrelid = lock_fences.tableoid and tgname = 'lockstep_change')`
 
 const table = 'create table if not exists lock_fences'
 
-const statements: Readonly<Record<SqlDialect, Statements>> = {
+const fences: Readonly<Record<SqlDialect, Fence>> = {
   postgres: {
     create: `${table} (resource text primary key, token bigint not null)`,
-    pass: upsert('$1', '$2::bigint'),
+    pass: upsert('$1, $2::bigint', 'greatest', lacksUndoInPostgres),
   },
   sqlite: {
     create: `${table} (resource text primary key, token integer not null)`,
-    pass: upsert('?', 'cast(? as integer)'),
+    pass: upsert('?, cast(? as integer)', 'max', 'null'),
   },
   mysql: {
     // Binary names are compared byte by byte. Text would ignore spaces at the end. The default engine
     // may have no transactions, and so no row lock for later holders to wait at.
     create: `${table} (resource varbinary(2048) primary key, token bigint not null) engine InnoDB`,
-    pass: [
-      [
-        `insert into lock_fences (resource, token) values (?, ?)
-          on duplicate key update token = greatest(token, values(token))`,
-        ['resource', 'token'],
-      ],
-      [
-        'select cast(token as char) as token from lock_fences where resource = ? for update',
-        ['resource'],
-      ],
-    ],
+    pass: passInMysql,
   },
 }
 
 /** Creates the table `lock_fences`, which keeps the highest token of each resource. */
 export async function createSqlFence(database: SqlClient): Promise<void> {
   const driver = unwrappedDriver(database)
-  await run(driver.create(statements[driver.dialect].create), 'the table of fences was not created')
+  await driver.create(fences[driver.dialect].create).catch((error: unknown) => {
+    throw storeFailure('the table of fences was not created', error)
+  })
 }
 
 /**
  * Checks a lock's fencing token, and rejects if the database has seen a higher one.
  *
- * Call it first in a transaction, with the connection of the transaction or a session of `@lockstep/tx`.
- * Until the end of the transaction, later holders wait here. So no old holder can write after a new one has
- * read. SQLite does not notice if the transaction is missing.
+ * Call it in a transaction, before the reads that the lock protects. `target` is the transaction's connection, a
+ * session of `@lockstep/tx`, a pool for ORMs, a `SqlSession` or a `SqlSessionTemplate`. Until the end of the
+ * transaction, other holders wait here, also if this one was told `lost`. So no old holder can write after a new one
+ * has read. With a bare SQLite client, a missing transaction goes unnoticed.
  *
  * @throws {LockError} `lost` if a higher token was seen, and `unavailable` if the database fails or there is
- * no transaction. Then roll the transaction back.
+ * no transaction. The kind `conflict` means that a new transaction may pass, as when the snapshot of this one is
+ * older than the last holder's commit. In each case, roll the transaction back.
  * @example
  * await client.query('begin')
  * await passSqlFence(client, lock)
@@ -72,32 +77,38 @@ export async function createSqlFence(database: SqlClient): Promise<void> {
  * await client.query('commit')
  */
 export async function passSqlFence(
-  connection: SqlClient | TransactionSession,
+  target: SqlClient | TransactionSession | TransactionOwner,
   { resource, token }: Pick<Lock, 'resource' | 'token'>,
 ): Promise<void> {
-  const values = { resource, token: String(token) }
-  let last: SqlResult | undefined
-  const database = await run(savepointIn(connection, 'lock_fence'), needsTransaction)
-  for (const [sql, names] of statements[database.dialect].pass) {
-    const given = names.map((name) => values[name])
-    last = await run(
-      database.query(sql, given),
-      'the database did not check the token, so roll back',
+  const state = await inTransactionOf(target, (database) =>
+    fences[database.dialect].pass(database, resource, token),
+  ).catch((error: unknown) => Promise.reject(fenceFailure(resource, error)))
+  if (state.type === 'old-snapshot') {
+    throw conflict(
+      `this transaction has read before the last holder of '${resource}' committed, so it would see stale rows: roll back, and take all locks before the transaction begins`,
     )
   }
-  // Without a transaction, or on another connection, there is no such savepoint. MySQL also ends the
-  // whole transaction in a deadlock.
-  await run(database.query('release savepoint lock_fence'), needsTransaction)
-  // PostgreSQL and SQLite return no row if they changed none.
-  const seen = last?.rows[0]?.['token']
-  if (seen !== undefined && mayPass(Number(seen), token)) return
+  if (state.type === 'not-enabled') {
+    const text =
+      "lock_fences is not enabled for AT, so a rollback could not undo the fence: call PostgresAtResource.enable(pool, ['lock_fences'])"
+    throw new LockError('invalid-option', text)
+  }
+  if (mayPass(state.highest, token)) return
   const text = `the lock of '${resource}' is lost, because a later holder has used the database: roll back`
   throw new LockError('lost', text)
 }
 
-const needsTransaction =
-  'passSqlFence needs a transaction that is still open, and the connection of this transaction'
+function fenceFailure(resource: string, cause: unknown): LockError {
+  const failure = sqlFailureOf(cause)
+  const problem = `the database did not check the token of '${resource}', so roll back`
+  const text = `${problem}: ${messageOf(cause)}`
+  if (failure === 'conflict' || (cause instanceof LockstepError && cause.kind === 'conflict'))
+    return conflict(`${text}. A new transaction may pass`, cause)
+  if (failure === 'missing-table')
+    return permanentFailure(`${text}: call createSqlFence once, with the same search_path`, cause)
+  return storeFailure(problem, cause)
+}
 
-function run<Result>(work: Promise<Result>, problem: string): Promise<Result> {
-  return work.catch((error: unknown) => Promise.reject(storeFailure(problem, error)))
+function conflict(text: string, cause?: unknown): LockError {
+  return new LockError('unavailable', text, { kind: 'conflict', cause })
 }

@@ -4,8 +4,8 @@ import { createConnection } from 'mysql2/promise'
 import { Client } from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { LockError } from '../../src/core/lock-error.ts'
-import type { TransactionSession } from '../../src/sql/savepoint.ts'
 import { passSqlFence } from '../../src/sql/sql-fence.ts'
+import type { TransactionSession } from '../../src/sql/transaction.ts'
 import { fencesHold } from '../sql/fence-suite.ts'
 
 /** One connection, on which transactions run. */

@@ -1,4 +1,4 @@
-import type { PostgresPool, SqlDriver } from '@lockstep/drivers'
+import type { PgliteClient, PostgresClient, PostgresPool, SqlDriver } from '@lockstep/drivers'
 import { sqlOf, withQueryForms, withReserve } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../local/client-checks.ts'
@@ -12,6 +12,7 @@ import {
   noopEmitter,
   proxyPool,
 } from './branch-resolver.ts'
+import { pglitePool } from './pglite-pool.ts'
 import { RoutedClient } from './routed-client.ts'
 
 /** The subset of the class `Client` of `pg` that this file uses. */
@@ -30,9 +31,20 @@ const emptyResult = (): unknown => ({ command: '', rowCount: null, rows: [], fie
 export function postgresOrmPool<Pool extends PostgresPool>(
   pool: Pool,
   resource: string,
-): Pool & Following {
-  const driver = driverOf(pool, 'postgres')
-  if (!driver.isPool) throw new TxError('invalid-option', 'an ORM needs a Pool of pg')
+): Pool & Following
+/** Wraps a PGlite in the same way, for SQL sessions and for `query` with a SQL string and values. */
+export function postgresOrmPool(
+  pglite: PgliteClient,
+  resource: string,
+): PostgresPool & PostgresClient & Following
+export function postgresOrmPool(
+  given: PostgresPool | PgliteClient,
+  resource: string,
+): PostgresPool & Following {
+  const driver = driverOf<PostgresClient>(given, 'postgres')
+  if (!driver.isPool && !('exec' in given))
+    throw new TxError('invalid-option', 'an ORM needs a Pool of pg')
+  const pool = driver.isPool ? (given as PostgresPool) : pglitePool(driver)
   const resolver = new BranchResolver(resource, emptyResult, driver)
   const members = {
     query: (...statement: readonly unknown[]): unknown => {
@@ -62,7 +74,7 @@ export function postgresOrmPool<Pool extends PostgresPool>(
       types: typesOf(pool),
     },
   }
-  const ormPool: Pool & Following = proxyPool(pool, driver, members)
+  const ormPool: PostgresPool & Following = proxyPool(pool, driver, members)
   return ormPool
 }
 
