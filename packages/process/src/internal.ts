@@ -1,5 +1,6 @@
 /** Exports for Lockstep's own packages. They may change in any release. */
 export { onAbort } from './async/abort-listeners.ts'
+export { errorKinds } from './async/errors.ts'
 export { KeyedSemaphore } from './async/keyed-semaphore.ts'
 export { isOneEditApart } from './async/misspelling.ts'
 export { warn } from './async/observer.ts'
@@ -15,6 +16,9 @@ export {
 } from './async/transaction-variables.ts'
 export { Wakeup } from './async/wakeup.ts'
 export { clipped, clippedToFit, counted } from './format.ts'
+export { Outage, Outages } from './observe/outage.ts'
+export { observerRule, type Report, reportTo } from './observe/report.ts'
+export { failSpan, inSpan, tracedIn, tracerRule } from './observe/tracing.ts'
 export { platform } from './platform.ts'
 export { drawAt, streamSeed } from './random-stream.ts'
 export { entriesOf } from './recovered-entries.ts'

@@ -52,7 +52,7 @@ interface Platform {
   readonly crypto: {
     readonly subtle: { digest(algorithm: 'SHA-1', bytes: Uint8Array): Promise<ArrayBuffer> }
   }
-  readonly console: { warn(message: string): void }
+  readonly console: Readonly<Record<'info' | 'warn' | 'error', (message: string) => void>>
   /** Absent in browsers. */
   readonly Buffer?: {
     from(text: string, encoding?: 'latin1' | 'utf8'): NodeBuffer

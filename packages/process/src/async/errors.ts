@@ -19,6 +19,19 @@ export type ErrorKind =
   /** Stored data is damaged or inconsistent, and needs an operator. */
   | 'corrupt'
 
+/** All kinds, for a schema of a message that carries one. */
+export const errorKinds: readonly ErrorKind[] = [
+  'invalid',
+  'timeout',
+  'unavailable',
+  'exhausted',
+  'conflict',
+  'not-found',
+  'lost',
+  'closed',
+  'corrupt',
+]
+
 /** The fields of an error besides its code and message. */
 export interface ErrorDetails {
   readonly kind: ErrorKind
