@@ -1,5 +1,6 @@
 import type { InterruptibleClock, Milliseconds, Signal } from '@lockstep/process'
 import { option, type OptionRules } from '@lockstep/process/async'
+import { tracerRule } from '@lockstep/process/internal'
 import type { Decision, DecisionLog } from './decision-log.ts'
 import type { WithLabRules } from './lab-rules.ts'
 import type { TxObserver } from './observer.ts'
@@ -23,6 +24,7 @@ export interface CoordinatorOptions<All extends Resources> extends WithLabRules<
   /** The maximum number of committed transactions that may wait for an unavailable resource. Default: 10,000. */
   readonly unfinishedMax?: number
   readonly clock?: InterruptibleClock
+  /** An `Observer` such as `logObserver()`, or callbacks. */
   readonly observer?: TxObserver
   /** An OpenTelemetry tracer. Each transaction gets a span, and each of its phases gets a child. */
   readonly tracer?: Tracer
@@ -37,7 +39,7 @@ export const coordinatorOptionRules: OptionRules<Omit<CoordinatorOptions<Resourc
   unfinishedMax: option.number({ min: 0 }),
   clock: clockRule,
   observer: option.any,
-  tracer: option.having('startActiveSpan'),
+  tracer: tracerRule,
 }
 
 /** Options of one transaction. */

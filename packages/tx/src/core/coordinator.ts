@@ -26,7 +26,7 @@ import {
   orAborted,
   systemClock,
 } from '@lockstep/process'
-import { endsWithin, guardedObserver, messageOf, Semaphore } from '@lockstep/process/async'
+import { endsWithin, messageOf, Semaphore } from '@lockstep/process/async'
 import { withoutTransactions } from '@lockstep/process/internal'
 import {
   type Committed,
@@ -36,9 +36,10 @@ import {
   type RecoveryReport,
   type RunOptions,
 } from './coordinator-options.ts'
+import { CoordinatorEvents } from './coordinator-events.ts'
 import { asCurrent } from './current.ts'
 import { DecidedTransactions } from './decided-transactions.ts'
-import type { DecidedBranch, Decision, Remembered } from './decision-log.ts'
+import type { Decision, Remembered } from './decision-log.ts'
 import {
   type VoteResult,
   type GlobalTransaction,
@@ -46,21 +47,18 @@ import {
   type UnpreparedBranch,
 } from './global-transaction.ts'
 import { labRules } from './lab-rules.ts'
-import type { TxObserver } from './observer.ts'
+import { commitInOnePhase } from './one-phase-commit.ts'
 import { beginIncarnation } from './begin-incarnation.ts'
 import { checkTxOptions } from './options.ts'
 import { type Recovered, recoverOnce } from './recovery.ts'
 import { resourcesByName } from './participants-by-mode.ts'
-import type { BranchEnd, Mode, Resource, Resources } from './resource.ts'
+import type { Mode, Resource, Resources } from './resource.ts'
 import { soundRules, type TxRules } from './rules.ts'
 import { takenOver } from './taken-over.ts'
 import { deadlineOf, invalidTimeoutError, timedOut } from './timeout.ts'
 import { traced } from './tracing.ts'
 import { checkCoordinatorName, checkResourceName, formatTransactionId } from './transaction-id.ts'
-import { TxError } from './tx-error.ts'
-
-/** The polling interval for a participant whose outcome is still open. */
-const pollMs: Milliseconds = 50
+import { inTransaction, TxError } from './tx-error.ts'
 
 /** The participants of a transaction once they have voted. */
 type Voters = Pick<Participants<Resources, Mode>, 'id' | 'committed' | 'rollback'>
@@ -72,7 +70,7 @@ export class Coordinator<All extends Resources> {
   readonly #resources: ReadonlyMap<string, Resource>
   readonly #clock: InterruptibleClock
   readonly #rules: TxRules
-  readonly #observer: Required<TxObserver>
+  readonly #observer: CoordinatorEvents
   readonly #incarnation: string
   readonly #incarnations: ReadonlySet<string>
   readonly #decided: DecidedTransactions
@@ -111,7 +109,7 @@ export class Coordinator<All extends Resources> {
     this.#resources = resources
     this.#clock = clock
     this.#rules = options[labRules] ?? soundRules
-    this.#observer = guardedObserver(observer, ['decided', 'recovered', 'damaged', 'failed'])
+    this.#observer = new CoordinatorEvents(observer, clock)
     this.#incarnation = recovered.life
     this.#incarnations = new Set([...recovered.lives, recovered.life])
     this.#decided = new DecidedTransactions(log, recovered.decisions)
@@ -155,7 +153,9 @@ export class Coordinator<All extends Resources> {
       number: this.#next++,
     })
     const running = traced(this.#options.tracer, 'transaction', { transaction, mode }, () =>
-      this.#execute(transaction, work, { ...options, mode, timeoutMs }),
+      this.#observer.outcomeOf(transaction, () =>
+        this.#execute(transaction, work, { ...options, mode, timeoutMs }),
+      ),
     )
     this.#active.set(transaction, running)
     return running
@@ -212,7 +212,7 @@ export class Coordinator<All extends Resources> {
       signal,
     }: RunOptions<In> & { readonly mode: In; readonly timeoutMs: Milliseconds },
   ): Promise<Committed<Value>> {
-    const deadline = deadlineOf(this.#clock, timeoutMs, signal)
+    const deadline = deadlineOf(this.#clock, timeoutMs, signal, transaction)
     const { resources, tracer } = this.#options
     const options = { mode, timeoutMs, deadline, coordinator: this }
     const participants = new Participants(transaction, resources, options)
@@ -228,9 +228,10 @@ export class Coordinator<All extends Resources> {
       )
     } catch (error) {
       // The database may notice the timeout before our timer does.
-      const reason = deadline.aborted || deadline.leftMs > 0 ? error : timedOut(timeoutMs, error)
+      const isLate = !deadline.aborted && deadline.leftMs <= 0
+      const reason = isLate ? timedOut(timeoutMs, transaction, error) : error
       await this.#rollback(participants)
-      throw reason
+      throw reason === signal?.reason ? reason : inTransaction(transaction, reason)
     } finally {
       deadline.clear()
     }
@@ -284,19 +285,19 @@ export class Coordinator<All extends Resources> {
         this.#refusal = cause
         this.#closing.cancel()
         await this.#rollback(participants)
-        throw cause
+        throw new TxError('taken-over', cause.message, { transaction: decision.transaction })
       }
       const text = `the decision log failed: ${messageOf(cause)}`
       this.#refusal = new TxError('log-failed', `${text}. Open the coordinator again`, { cause })
       if (decision.last !== undefined) {
         // The last branch never commits now. So the decision is void, even if the log holds it.
         await this.#rollback(participants)
-        throw this.#refusal
+        throw new TxError('log-failed', text, { cause, transaction: decision.transaction })
       }
       // The transaction stays active, so that no recovery of this incarnation rolls it back: the log may hold
       // the decision. The next incarnation reads the log and knows.
       const unknown = `it is unknown whether ${decision.transaction} committed, because ${text}`
-      throw new TxError('outcome-unknown', unknown, { cause })
+      throw new TxError('outcome-unknown', unknown, { cause, transaction: decision.transaction })
     }
     this.#decided.add(decision)
   }
@@ -323,7 +324,7 @@ export class Coordinator<All extends Resources> {
         const { resource } = branch
         const end = await traced(this.#options.tracer, 'commit', { resource }, () =>
           this.#resource(resource).finish(branch, 'commit'),
-        )
+        ).catch((error: unknown) => this.#observer.deferred(transaction, resource, error))
         if (end === 'rolled-back' || end === 'unknown')
           this.#observer.damaged(transaction, resource, end)
         await this.#decided.ended(transaction, resource, end)
@@ -331,39 +332,10 @@ export class Coordinator<All extends Resources> {
     )
   }
 
-  /** Commits a branch without preparing it. If the response is lost, queries the outcome. */
-  async #commitInOnePhase({ branch, key }: UnpreparedBranch): Promise<void> {
-    try {
-      await traced(this.#options.tracer, 'commit', { resource: key.resource }, () =>
-        branch.commit(),
-      )
-    } catch (cause) {
-      const end = await this.#endOf(key)
-      if (end === 'committed') return
-      const { id, resource } = key
-      const isUndone = end === 'rolled-back'
-      throw isUndone
-        ? new TxError('rolled-back', `'${resource}' did not commit: ${messageOf(cause)}`, { cause })
-        : new TxError(
-            'outcome-unknown',
-            `'${resource}' does not say whether ${id} committed: ${messageOf(cause)}`,
-            { cause },
-          )
-    }
-  }
-
-  /** Polls a branch's outcome. TCC and saga branches retry their confirm, which may only have hit a lock. */
-  async #endOf({ resource: name, ...key }: DecidedBranch): Promise<BranchEnd> {
-    const resource = this.#resource(name)
-    const retriesConfirm = resource.kind === 'tcc' || resource.kind === 'saga'
-    const { patienceMs = 5_000 } = this.#options
-    const until = this.#clock.elapsed() + patienceMs
-    for (;;) {
-      const request = retriesConfirm ? resource.finish(key, 'commit') : resource.endOf(key)
-      const end = await request.catch((): BranchEnd => 'open')
-      if (end !== 'open' || this.#clock.elapsed() >= until) return end
-      await this.#clock.sleep(pollMs)
-    }
+  #commitInOnePhase(last: UnpreparedBranch): Promise<void> {
+    const { tracer, patienceMs = 5_000 } = this.#options
+    const resource = this.#resource(last.key.resource)
+    return commitInOnePhase(last, { resource, clock: this.#clock, tracer, patienceMs })
   }
 
   async #rollback(participants: Voters): Promise<void> {
@@ -392,7 +364,9 @@ export class Coordinator<All extends Resources> {
   /** Scans of one resource are serialized, or both would resolve the same branches. */
   async #recover(name: string): Promise<Recovered> {
     const unlock = await this.#scanLocks.get(name)?.acquire()
-    return await this.#scan(name).finally(unlock)
+    const recovered = await this.#scan(name).finally(unlock)
+    if (recovered.failed === 0) this.#observer.scanned(name)
+    return recovered
   }
 
   #scan(name: string): Promise<Recovered> {

@@ -8,8 +8,9 @@ import {
 import { type Deadline, messageOf } from '@lockstep/process/async'
 import { Vetoes } from './current.ts'
 import type { DecidedBranch } from './decision-log.ts'
+import { kindOf } from './failure-kind.ts'
 import { type NamedResource, resourceIn } from './participants-by-mode.ts'
-import type { Branch, Mode, ResourceKind, Resources, SessionOf } from './resource.ts'
+import type { Branch, BranchOptions, Mode, ResourceKind, Resources, SessionOf } from './resource.ts'
 import type { TxRules, Vote } from './rules.ts'
 import { formatBranchId } from './transaction-id.ts'
 import { resourceDrivers } from './resource-drivers.ts'
@@ -23,7 +24,10 @@ export interface GlobalTransaction<All extends Resources, In extends Mode = 'xa'
   readonly signal: AbortSignal
   /**
    * Enlists a resource in the transaction, and returns its session. The same resource gives the same session
-   * again. Rejects once the transaction has ended.
+   * again.
+   *
+   * @throws {TxError} `transaction-over`, or `rolled-back` if the resource cannot begin a branch. The transaction
+   * then rolls back even if the error is caught.
    */
   on<Name extends keyof All & string>(name: Name): Promise<SessionOf<All[Name], In>>
 }
@@ -135,7 +139,7 @@ export class Participants<All extends Resources, In extends Mode>
   async #enlist({ name, resource }: NamedResource): Promise<Enlisted> {
     const id = formatBranchId(this.id, this.#joined?.nameOf(name) ?? name)
     const deadline = this.#deadline
-    const branch = await resource.begin({
+    const options: BranchOptions = {
       id,
       timeoutMs: this.#timeoutMs,
       lifetime: deadline,
@@ -145,9 +149,13 @@ export class Participants<All extends Resources, In extends Mode>
       get signal() {
         return deadline.signal
       },
-    })
+    }
     const { kind = 'xa', isComposite = false } = resource
-    return { resource: name, id, branch, kind, isComposite }
+    try {
+      return { resource: name, id, branch: await resource.begin(options), kind, isComposite }
+    } catch (cause) {
+      throw deadline.aborted ? deadline.reason : beginFailure(this.id, name, cause)
+    }
   }
 
   /**
@@ -224,6 +232,14 @@ export class Participants<All extends Resources, In extends Mode>
   }
 }
 
+/** A new error even for a `TxError`, because transactions that wait for the same check share its error. */
+function beginFailure(transaction: string, resource: string, cause: unknown): TxError {
+  const details = { cause, transaction, kind: kindOf(cause) ?? 'unavailable' }
+  if (cause instanceof TxError)
+    return new TxError(cause.code, cause.message, { ...details, cause: cause.cause })
+  return new TxError('rolled-back', `'${resource}' cannot begin: ${messageOf(cause)}`, details)
+}
+
 /** The function that prepares a branch in one round trip, if the branch offers that. */
 function quickVoteOf({
   resource,
@@ -254,6 +270,6 @@ async function responseOf<Result>(resource: string, response: Promise<Result>): 
     return await response
   } catch (cause) {
     const text = `'${resource}' cannot commit, so everything was rolled back: ${messageOf(cause)}`
-    throw new TxError('rolled-back', text, { cause })
+    throw new TxError('rolled-back', text, { cause, kind: kindOf(cause) })
   }
 }

@@ -1,7 +1,11 @@
+import type { Observer } from '@lockstep/process/observe'
 import type { BranchEnd } from './resource.ts'
 
-/** Coordinator callbacks for logs, metrics and alerts. Their errors are ignored, so they cannot change a result. */
-export interface TxObserver {
+/**
+ * An `Observer`, or a coordinator's callbacks for logs, metrics and alerts. Their errors are ignored, so they
+ * cannot change a result.
+ */
+export interface TxObserver extends Partial<Observer> {
   /** The commit is in the log. From here on, no crash can undo the transaction. */
   decided?(transaction: string): void
   /** Recovery resolved a branch that `run` could not. */

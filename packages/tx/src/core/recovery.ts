@@ -1,5 +1,5 @@
+import type { CoordinatorEvents } from './coordinator-events.ts'
 import type { DecidedTransactions } from './decided-transactions.ts'
-import type { TxObserver } from './observer.ts'
 import { parseBranchName } from './branch-name.ts'
 import type { BranchEnd, BranchKey, Resource } from './resource.ts'
 import type { RecoverySnapshot, TxRules } from './rules.ts'
@@ -32,7 +32,7 @@ export interface Recovery {
   readonly names: Pick<ReadonlySet<string>, 'has'>
   readonly decided: DecidedTransactions
   readonly rules: TxRules
-  readonly observer: Required<TxObserver>
+  readonly observer: CoordinatorEvents
   readonly tracer: Tracer | undefined
 }
 

@@ -11,9 +11,9 @@ export function invalidTimeoutError(timeoutMs: Milliseconds | undefined): TxErro
   return new TxError('invalid-option', `timeoutMs must be ${expected}, not ${timeoutMs}`)
 }
 
-export function timedOut(timeoutMs: Milliseconds, cause?: unknown): TxError {
+export function timedOut(timeoutMs: Milliseconds, transaction?: string, cause?: unknown): TxError {
   const text = `the transaction took longer than ${timeoutMs} ms, so everything was rolled back`
-  return new TxError('timed-out', text, { cause })
+  return new TxError('timed-out', text, { cause, transaction })
 }
 
 /** The deadline for a transaction's decision. The caller's signal may abort it early. */
@@ -21,7 +21,8 @@ export function deadlineOf(
   clock: InterruptibleClock,
   timeoutMs: Milliseconds,
   signal?: Signal,
+  transaction?: string,
 ): Deadline {
-  const late = (): TxError => timedOut(timeoutMs)
+  const late = (): TxError => timedOut(timeoutMs, transaction)
   return new Deadline({ timeoutMs, clock, signal, late, background: true })
 }

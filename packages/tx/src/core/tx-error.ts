@@ -60,23 +60,49 @@ const kinds: Readonly<Record<TxErrorCode, ErrorKind>> = {
 /** After these errors, changes of the transaction may be in the databases. */
 const leavesChanges: readonly TxErrorCode[] = ['outcome-unknown', 'rolling-back', 'dirty-write']
 
-/** An error of a coordinator. `code` says why, and the message says what to do. */
+interface TxErrorDetails {
+  readonly cause?: unknown
+  readonly transaction?: string | undefined
+  /** Default: derived from the code. */
+  readonly kind?: ErrorKind | undefined
+}
+
+/**
+ * An error of a coordinator. `code` says why, and the message says what to do. The `kind` of a `rolled-back` is that
+ * of its cause, such as `unavailable` for a participant that is down, and `conflict` for one that votes no.
+ */
 export class TxError extends LockstepError<TxErrorCode> {
   override readonly name = 'TxError'
-  /** The name of the saga that failed. Empty for other errors. */
+  /** The id of the transaction or the saga that failed, which the message names too. Empty if none had begun. */
   readonly transaction: string
 
   constructor(
     code: TxErrorCode,
     text: string,
-    { cause, transaction = '' }: { readonly cause?: unknown; readonly transaction?: string } = {},
+    { cause, transaction = '', kind = kinds[code] }: TxErrorDetails = {},
   ) {
-    super(code, text, { kind: kinds[code], maybeApplied: leavesChanges.includes(code), cause })
+    const maybeApplied = leavesChanges.includes(code)
+    super(code, naming(transaction, text), { kind, maybeApplied, cause })
     this.transaction = transaction
   }
 }
 
+function naming(transaction: string, text: string): string {
+  return text.includes(transaction) ? text : `${transaction}: ${text}`
+}
+
+/**
+ * Gives the transaction's id to an error that a resource has thrown in it. The error keeps its identity, because
+ * the work may hold it too. Every caller of an engine that has stopped gets the same error, which stays as it is.
+ */
+export function inTransaction(transaction: string, error: unknown): unknown {
+  const isNameless = error instanceof TxError && error.transaction === ''
+  if (!isNameless || error.code === 'closed' || error.code === 'log-failed') return error
+  return Object.assign(error, { transaction, message: naming(transaction, error.message) })
+}
+
 /** The error for a call that comes after the end of a transaction, a branch or a saga. */
 export function transactionOver(name: string): TxError {
-  return new TxError('transaction-over', `${name} has ended already`)
+  const [transaction] = /^lockstep(?:\/[^/]+){3}/.exec(name) ?? []
+  return new TxError('transaction-over', `${name} has ended already`, { transaction })
 }

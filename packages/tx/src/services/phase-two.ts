@@ -1,9 +1,10 @@
 /** Handles coordinators' phase-two and recovery requests. A service keeps no state for this, so any replica can. */
 import type { InterruptibleClock, Milliseconds } from '@lockstep/process'
 import { messageOf, withDeadline } from '@lockstep/process/async'
+import type { Outages, Report } from '@lockstep/process/internal'
 import { parseBranchName } from '../core/branch-name.ts'
 import type { BranchEnd, BranchKey, Resource } from '../core/resource.ts'
-import { formatBranchId, parseBranch, prefixOf } from '../core/transaction-id.ts'
+import { formatBranchId, parseBranch, prefixOf, transactionOf } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { ServiceRules } from './rules.ts'
 import { hasHopsLeft, forwardedScan, type Scan, Scans } from './scans.ts'
@@ -22,6 +23,8 @@ export interface PhaseTwoOptions {
   readonly clock: InterruptibleClock
   readonly rules: ServiceRules
   readonly failed: (resource: string, error: unknown) => void
+  readonly report: Report | undefined
+  readonly outages: Outages | undefined
 }
 
 export class PhaseTwoHandler {
@@ -105,9 +108,21 @@ export class PhaseTwoHandler {
     const ends: BranchEnd[] = []
     for (const key of keys)
       ends.push(
-        await this.#singleFlight(`${decision} ${key.id}`, () => resource.finish(key, decision)),
+        await this.#singleFlight(`${decision} ${key.id}`, async () =>
+          this.#reported(key, await resource.finish(key, decision)),
+        ),
       )
     return combinedOutcome(ends)
+  }
+
+  #reported({ id }: BranchKey, outcome: BranchEnd): BranchEnd {
+    if (outcome === 'open') return outcome
+    this.#options.report?.('branch-ended', outcome === 'committed' ? 'debug' : 'info', {
+      transaction: transactionOf(id),
+      resource: parseBranchName(parseBranch(id)?.resource ?? '')?.resource ?? '',
+      outcome,
+    })
+    return outcome
   }
 
   /**
@@ -162,15 +177,25 @@ export class PhaseTwoHandler {
     timeoutMs: Milliseconds,
     call: (resource: Resource) => Promise<Result>,
   ): Promise<Result | { readonly failed: string }> {
-    const { name: service, resources, clock, failed } = this.#options
+    const { name: service, resources, clock, failed, outages } = this.#options
+    const resource = resources.get(name)
+    // A request can name any resource, and so must not create a record for each.
+    const outage = outages?.of(resource === undefined ? 'unknown' : name)
     const late = (): TxError => new TxError('outcome-unknown', `no answer within ${timeoutMs} ms`)
     try {
-      const resource = resources.get(name)
       if (resource === undefined)
         throw new TxError('invalid-option', 'a prepared branch needs this resource: add it again')
-      return await withDeadline(call(resource), { timeoutMs, clock, late, background: true })
+      const result = await withDeadline(call(resource), {
+        timeoutMs,
+        clock,
+        late,
+        background: true,
+      })
+      outage?.succeeded()
+      return result
     } catch (error) {
       failed(name, error)
+      outage?.failed(error)
       return failure(`${service}.${name}: ${messageOf(error)}`)
     }
   }

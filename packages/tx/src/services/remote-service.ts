@@ -1,20 +1,49 @@
 /** Reaches a service over HTTP. Every request goes to the configured origin, and no redirect is followed. */
 import type { AbortSignal } from '@lockstep/process'
 import { Deadline, messageOf, option } from '@lockstep/process/async'
-import { platform } from '@lockstep/process/internal'
+import { errorKinds, platform } from '@lockstep/process/internal'
+import * as v from 'valibot'
 import { clockRule, checkTxOptions } from '../core/options.ts'
 import { timeoutRule } from '../core/timeout.ts'
 import { TxError } from '../core/tx-error.ts'
 import { asText, tokenIn } from './body.ts'
 import { failure } from './phase-two.ts'
+import type { Explanation } from './reason.ts'
 import { secretRule, serviceNameRule } from './secrets.ts'
 import type { Call } from './service-branch.ts'
 import { type Link, ServiceResource, type ServiceResourceOptions } from './service-resource.ts'
+import { kindWithoutVote } from './status-kind.ts'
+import { Key, messageIn } from './token.ts'
 import { traceContextRule, type TraceContext, traceHeaders } from './trace-context.ts'
-import { type PhaseTwoRequest, transactionHeader, voteHeader } from './wire.ts'
+import {
+  headerLengthMax,
+  type PhaseTwoRequest,
+  reasonHeader,
+  transactionHeader,
+  voteHeader,
+} from './wire.ts'
 
 type Send = typeof platform.fetch
-type Reply = Awaited<ReturnType<Send>>
+export type Reply = Awaited<ReturnType<Send>>
+
+/** What a session knows of a call that was answered. */
+export interface Exchange {
+  readonly service: string
+  readonly transaction: string
+  readonly status: number
+  readonly explanation?: Explanation | undefined
+  /** The beginning of the body, if the session has read it. */
+  readonly body?: string
+}
+
+/** By the response, or by the error for a response without a vote. So a session may be wrapped. */
+export const exchanges: WeakMap<object, Exchange> = new WeakMap()
+
+/** Not strict, so that a later release can add fields and kinds. */
+const explanationSchema: v.GenericSchema<unknown, Explanation> = v.object({
+  reason: v.object({ name: v.string(), code: v.exactOptional(v.string()), message: v.string() }),
+  kind: v.fallback(v.optional(v.picklist(errorKinds)), undefined),
+})
 
 /** The subset of a `RequestInit` that this file uses. */
 interface Init {
@@ -84,22 +113,26 @@ class HttpLink implements Link<ServiceSession> {
   readonly #base: string
   readonly #phaseTwoUrl: string
   readonly #send: Send
+  readonly #key: Key
 
   constructor(options: RemoteServiceOptions) {
     const { url, orderPath = '/lockstep', fetch } = options
     this.#options = options
+    this.#key = new Key(options.name, options.secret)
     this.#base = new platform.URL(url).href.replace(/\/?$/, '/')
     this.#phaseTwoUrl = this.#urlOf(orderPath)
     this.#send = (to, init) =>
       ((fetch as Send | undefined) ?? platform.fetch)(to, { ...init, ...noRedirects })
   }
 
-  sessionOf(call: Call): ServiceSession {
+  sessionOf(call: Call, transaction: string): ServiceSession {
+    const service = this.#options.name
     const fetch = async (path: string, init: Init = {}): Promise<Reply> => {
-      const url = this.#urlOf(path)
+      const url = this.#urlOf(path, transaction)
       const headers = new platform.Headers(init.headers)
       for (const header of Object.entries(traceHeaders(this.#options.traceContext)))
         headers.set(...header)
+      let withoutVote: Exchange | undefined
       return await call(async (token, transactionSignal) => {
         headers.set(transactionHeader, token)
         const own = init.signal ?? undefined
@@ -109,7 +142,23 @@ class HttpLink implements Link<ServiceSession> {
             : (own ?? transactionSignal)
         const reply = await this.#send(url, { ...init, headers, signal }).catch(withReason)
         const vote = reply.headers.get(voteHeader) ?? undefined
-        return { isOk: reply.ok, vote, value: reply, describe: () => describeResponse(reply) }
+        const { ok: isOk, status } = reply
+        const exchange = {
+          service,
+          transaction,
+          status,
+          explanation: this.#explanationIn(reply, token),
+        }
+        exchanges.set(reply, exchange)
+        const describe = async (): Promise<string> => {
+          const body = await beginningOf(reply)
+          withoutVote = { ...exchange, body }
+          return describeResponse(status, body)
+        }
+        return { isOk, vote, value: reply, describe, kind: kindWithoutVote(status) }
+      }).catch((error: unknown) => {
+        if (withoutVote !== undefined) exchanges.set(Object(error), withoutVote)
+        throw error
       })
     }
     const session: unknown = { fetch }
@@ -127,7 +176,7 @@ class HttpLink implements Link<ServiceSession> {
         body: `{"token":"${token}"}`,
         signal: deadline.signal,
       }).catch(withReason)
-      if (!reply.ok) throw new Error(await describeResponse(reply))
+      if (!reply.ok) throw new Error(describeResponse(reply.status, await beginningOf(reply)))
       return await tokenIn(reply.body)
     } catch (cause) {
       // Frees the connection of a response that was not read to its end.
@@ -139,13 +188,25 @@ class HttpLink implements Link<ServiceSession> {
     }
   }
 
+  /** A reason that was not signed for this call counts as none. */
+  #explanationIn({ headers }: Reply, token: string): Explanation | undefined {
+    const signed = headers.get(reasonHeader)
+    if (signed === null || signed.length > headerLengthMax) return undefined
+    if (!this.#key.hasSigned({ explains: token }, signed)) return undefined
+    try {
+      return messageIn(signed, explanationSchema)
+    } catch {
+      return undefined
+    }
+  }
+
   /** @throws {TxError} `invalid-option` if the path leads anywhere else, such as by `..`. */
-  #urlOf(path: string): string {
+  #urlOf(path: string, transaction?: string): string {
     const isPath = typeof path === 'string' && /^\/(?![/\\])/.test(path)
     const url = isPath ? new platform.URL(this.#base + path.slice(1)).href : ''
     if (url.startsWith(this.#base)) return url
     const text = `a request to '${this.#options.name}' needs a path that begins with one slash, and stays below its url`
-    throw new TxError('invalid-option', text)
+    throw new TxError('invalid-option', text, { transaction })
   }
 }
 
@@ -162,13 +223,16 @@ function withReason(error: unknown): never {
   throw new Error(messageOf(error.cause) || error.message, { cause: error })
 }
 
-/** The status of a response, and the beginning of its body. The rest is dropped. */
-async function describeResponse({ status, body }: Reply): Promise<string> {
+/** The beginning of a response's body. The rest is dropped. */
+async function beginningOf({ body }: Reply): Promise<string> {
   try {
-    for await (const chunk of body ?? [])
-      return failure(`status ${status}, ${asText(chunk.subarray(0, 1_000))}`).failed
+    for await (const chunk of body ?? []) return asText(chunk.subarray(0, 1_000))
   } catch {
     // The status says enough.
   }
-  return `status ${status}`
+  return ''
+}
+
+function describeResponse(status: number, body: string): string {
+  return failure(body === '' ? `status ${status}` : `status ${status}, ${body}`).failed
 }

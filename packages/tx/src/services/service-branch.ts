@@ -1,11 +1,12 @@
 import type { AbortSignal, Clock } from '@lockstep/process'
-import { messageOf } from '@lockstep/process/async'
+import { type ErrorKind, messageOf } from '@lockstep/process/async'
+import { kindOf } from '../core/failure-kind.ts'
 import { carriedTokens } from '../core/fencing-tokens.ts'
 import { randomId } from '../core/jitter.ts'
 import type { Branch, BranchEnd, BranchOptions } from '../core/resource.ts'
 import { transactionOf } from '../core/transaction-id.ts'
 import { asciiJson } from '../core/stored-value.ts'
-import { transactionOver, TxError } from '../core/tx-error.ts'
+import { transactionOver, TxError, type TxErrorCode } from '../core/tx-error.ts'
 import type { ServiceRules } from './rules.ts'
 import { type Key, messageIn } from './token.ts'
 import {
@@ -26,6 +27,8 @@ export interface CallResponse<Value> {
   readonly value: Value
   /** Describes a response that has no vote. */
   readonly describe: () => Promise<string>
+  /** The kind of the error if it has no vote. Default: `unavailable`. */
+  readonly kind?: ErrorKind
 }
 
 /** Makes one request in the transaction. `send` delivers the token, and brings back the vote. */
@@ -39,7 +42,7 @@ export interface BranchContext<Session> {
   readonly key: Key
   readonly clock: Clock
   readonly rules: ServiceRules
-  sessionOf(call: Call): Session
+  sessionOf(call: Call, transaction: string): Session
   end(branchDecision: BranchDecision): Promise<BranchEnd>
 }
 
@@ -59,14 +62,14 @@ export class ServiceBranch<Session> implements Branch<Session> {
     this.#options = options
     this.#context = context
     this.#tx = transactionOf(options.id)
-    this.session = context.sessionOf((send) => this.#call(send))
+    this.session = context.sessionOf((send) => this.#call(send), this.#tx)
   }
 
   async changes(): Promise<string | undefined> {
     this.#isOpen = false
     if (this.#rollbackOnly !== undefined) throw this.#rollbackOnly
     if (this.#inFlight > 0)
-      throw new TxError('rolled-back', 'the work ended before one of its calls')
+      throw this.#error('rolled-back', 'the work ended before one of its calls', 'invalid')
     return this.#branches.length === 0 ? undefined : JSON.stringify(this.#branches)
   }
 
@@ -102,7 +105,12 @@ export class ServiceBranch<Session> implements Branch<Session> {
       response = await send(token, this.#options.signal)
     } catch (error) {
       const { signal } = this.#options
-      const failure = this.#withoutVote(false, `did not answer: ${messageOf(error)}`, error)
+      const failure = this.#withoutVote(
+        false,
+        `did not answer: ${messageOf(error)}`,
+        kindOf(error),
+        error,
+      )
       throw signal?.aborted === true ? signal.reason : failure
     } finally {
       this.#inFlight--
@@ -111,8 +119,13 @@ export class ServiceBranch<Session> implements Branch<Session> {
     if (vote !== undefined) await this.#acceptVote(vote, response.isOk)
     else {
       // Mark the transaction rollback-only before anything else is awaited.
-      const failure = this.#withoutVote(response.isOk, 'answered without a valid vote')
-      throw new TxError('rolled-back', `${failure.message}: ${await response.describe()}`)
+      const { isOk, kind } = response
+      const failure = this.#withoutVote(isOk, 'answered without a valid vote', kind)
+      throw this.#error(
+        'rolled-back',
+        `${failure.message}: ${await response.describe()}`,
+        failure.kind,
+      )
     }
     return response.value
   }
@@ -121,7 +134,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
     const { passedOn: propagated, timeoutMs } = this.#options
     const { mode = 'xa', hops = 0, deadline, transaction } = propagated ?? {}
     if (hops >= hopsMax)
-      throw new TxError(
+      throw this.#error(
         'invalid-option',
         `a transaction can pass through ${hopsMax} services in a row`,
       )
@@ -146,7 +159,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
     const action = rules.afterCall({ isOk, vote: hasFailed ? 'failed' : 'yes' })
     let refusal = this.#isOpen ? undefined : transactionOver(this.#tx)
     if (action === 'rollback-only')
-      refusal ??= new TxError(
+      refusal ??= this.#error(
         'rolled-back',
         `'${name}' answered with success, but its work has failed`,
       )
@@ -155,7 +168,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
       asciiJson([...this.#branches, ...branches]).length > branchesLengthMax
     ) {
       const text = `the transaction has too many branches in '${name}'. Do more work in each call`
-      refusal ??= new TxError('invalid-option', text)
+      refusal ??= this.#error('invalid-option', text)
     }
     this.#rollbackOnly ??= refusal
     if (action === 'accept' && refusal === undefined) this.#branches.push(...branches)
@@ -163,14 +176,26 @@ export class ServiceBranch<Session> implements Branch<Session> {
     if (refusal !== undefined) throw refusal
   }
 
-  #withoutVote(isOk: boolean, what: string, cause?: unknown): TxError {
+  #withoutVote(
+    isOk: boolean,
+    what: string,
+    kind: ErrorKind = 'unavailable',
+    cause?: unknown,
+  ): TxError {
     const warning = isOk ? '. If its handler did not join, its changes have committed alone' : ''
-    const failure = new TxError('rolled-back', `'${this.#context.name}' ${what}${warning}`, {
+    const failure = this.#error(
+      'rolled-back',
+      `'${this.#context.name}' ${what}${warning}`,
+      kind,
       cause,
-    })
+    )
     if (this.#context.rules.afterCall({ isOk, vote: 'missing' }) === 'rollback-only')
       this.#rollbackOnly ??= failure
     return failure
+  }
+
+  #error(code: TxErrorCode, text: string, kind?: ErrorKind, cause?: unknown): TxError {
+    return new TxError(code, text, { transaction: this.#tx, kind, cause })
   }
 
   /** Rolls branches back. Recovery handles any that this misses. */

@@ -27,7 +27,7 @@ import {
 /** Carries messages to one service. */
 export interface Link<Session> {
   /** Creates the application's session. */
-  sessionOf(call: Call): Session
+  sessionOf(call: Call, transaction: string): Session
   /** Sends a phase-two request's token, and returns the response's. Rejects after the request's timeout. */
   deliver(token: string, request: PhaseTwoRequest): Promise<string>
 }
@@ -70,7 +70,7 @@ export class ServiceResource<Session> implements Resource<Session> {
       clock,
       key: new Key(name, secret),
       rules: options[labRules] ?? soundServiceRules,
-      sessionOf: (call) => link.sessionOf(call),
+      sessionOf: (call, transaction) => link.sessionOf(call, transaction),
       end: (branchDecision) => this.#end(branchDecision),
     }
     this.#decisions = new Batcher({

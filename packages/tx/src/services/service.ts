@@ -19,7 +19,7 @@ import {
   systemClock,
 } from '@lockstep/process'
 import { endsWithin, guardedObserver, messageOf, option } from '@lockstep/process/async'
-import { warn } from '@lockstep/process/internal'
+import { Outages, type Report, reportTo, tracerRule, warn } from '@lockstep/process/internal'
 import { asCurrent } from '../core/current.ts'
 import type { DecidedBranch } from '../core/decision-log.ts'
 import { carriedTokens } from '../core/fencing-tokens.ts'
@@ -34,10 +34,11 @@ import { soundRules } from '../core/rules.ts'
 import { timeoutRule, deadlineOf } from '../core/timeout.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
 import { checkResourceName, coordinatorOf } from '../core/transaction-id.ts'
-import { TxError } from '../core/tx-error.ts'
+import { inTransaction, TxError } from '../core/tx-error.ts'
 import { type OrderBody, tokenIn } from './body.ts'
 import { headerOf, type IncomingRequest, type OutgoingResponse } from './headers.ts'
 import { failure, PhaseTwoHandler } from './phase-two.ts'
+import { explain } from './reason.ts'
 import { type ServiceRules, soundServiceRules } from './rules.ts'
 import { serviceNameRule, type Caller, Callers, type Secrets, secretsRule } from './secrets.ts'
 import { ServiceError } from './service-error.ts'
@@ -73,8 +74,11 @@ export interface ServiceOptions<All extends Resources> extends WithLabRules<Serv
   /** The longest time for the work of one request, whatever its caller allows. Default: 60 s. */
   readonly timeoutMs?: Milliseconds
   readonly clock?: InterruptibleClock
-  /** `failed` is called when a resource fails a phase-two request. The coordinator retries it. */
-  readonly observer?: Pick<TxObserver, 'failed'>
+  /**
+   * An `Observer` such as `logObserver()`, or the callback `failed`. That is called when a resource fails a
+   * phase-two request, which the coordinator retries.
+   */
+  readonly observer?: Pick<TxObserver, 'failed' | 'onEvent'>
   /** An OpenTelemetry tracer. Each `join` gets a span. */
   readonly tracer?: Tracer
   /** Makes that span a child of the caller's. */
@@ -100,6 +104,7 @@ export class Service<All extends Resources> {
   readonly #clock: InterruptibleClock
   readonly #callers: Callers
   readonly #phaseTwo: PhaseTwoHandler
+  readonly #report: Report | undefined
 
   /** @throws {TxError} `invalid-option`. */
   constructor(options: ServiceOptions<All>) {
@@ -110,7 +115,7 @@ export class Service<All extends Resources> {
       timeoutMs: timeoutRule,
       clock: clockRule,
       observer: option.any,
-      tracer: option.having('startActiveSpan'),
+      tracer: tracerRule,
       traceContext: traceContextRule,
     })
     const { name, clock = systemClock } = options
@@ -122,7 +127,10 @@ export class Service<All extends Resources> {
     this.#resources = resources
     this.#clock = clock
     this.#callers = new Callers(name, options.secrets)
-    this.#phaseTwo = new PhaseTwoHandler({ name, resources, clock, rules, failed })
+    const report = reportTo(options.observer, 'tx', { service: name })
+    const outages = report && new Outages(report, 'phase-two', clock)
+    this.#report = report
+    this.#phaseTwo = new PhaseTwoHandler({ name, resources, clock, rules, failed, report, outages })
   }
 
   /** Whether a request claims to belong to a transaction. Only `join` checks that claim. */
@@ -134,7 +142,8 @@ export class Service<All extends Resources> {
    * Does the work in the transaction of a request, prepares it, and sets the vote as a header of the response.
    * Send the response afterwards, with a status of 2xx if the work is to count.
    *
-   * If the work throws, its changes are rolled back, and `join` rejects with the same error.
+   * If the work throws, its changes are rolled back, and `join` rejects with the same error. Its name, code and
+   * message go to the caller in a signed header, where `callService` finds them.
    *
    * @throws {ServiceError} before any work, if the request has no valid token.
    * @throws {TxError} `timed-out` or `rolled-back`.
@@ -157,10 +166,23 @@ export class Service<All extends Resources> {
     const requestVote = voteOf(request, response, (vote) =>
       caller.key.sign({ respondsTo: token }, vote),
     )
-    const attributes = { transaction: join.tx, mode: join.mode, service: name }
-    return await inTraceOf(traceContext, request, () =>
-      traced(tracer, 'join', attributes, () => this.#prepare(join, request, requestVote, work)),
-    )
+    const { tx: transaction, mode } = join
+    const beganMs = this.#clock.elapsed()
+    const fields = () => ({ transaction, durationMs: this.#clock.elapsed() - beganMs })
+    try {
+      const value = await inTraceOf(traceContext, request, () =>
+        traced(tracer, 'join', { transaction, mode, service: name }, () =>
+          this.#prepare(join, request, requestVote, work),
+        ),
+      )
+      this.#report?.('joined', 'debug', fields())
+      return value
+    } catch (error) {
+      inTransaction(transaction, error)
+      explain(response, caller.key, token, error)
+      this.#report?.('join-failed', 'warn', { ...fields(), error })
+      throw error
+    }
   }
 
   /**
@@ -186,7 +208,7 @@ export class Service<All extends Resources> {
     const clock = this.#clock
     const timeoutMs = Math.max(1, Math.min(ms, longestMs))
     requestVote.open()
-    const deadline = deadlineOf(clock, timeoutMs)
+    const deadline = deadlineOf(clock, timeoutMs, undefined, tx)
     const joined = { hops, nameOf: (resource: string) => drawBranchName(name, resource, clock) }
     const participants = new Participants(tx, resources, { mode, timeoutMs, deadline, joined })
     if (tokens !== undefined) carriedTokens.set(participants, new Map(tokens))

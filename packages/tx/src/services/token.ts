@@ -12,8 +12,12 @@ import * as v from 'valibot'
 import { asciiJson } from '../core/stored-value.ts'
 import { ServiceError } from './service-error.ts'
 
-/** A token's purpose: a join, a phase-two request (`order`), or the response to another token. */
-export type TokenUse = 'join' | 'order' | { readonly respondsTo: string }
+/** A token's purpose: a join, a phase-two request (`order`), the response to another token, or why a join failed. */
+export type TokenUse =
+  | 'join'
+  | 'order'
+  | { readonly respondsTo: string }
+  | { readonly explains: string }
 
 const tokenPattern = /^[\w-]+\.[\w-]{43}$/
 
@@ -44,10 +48,16 @@ export class Key {
   }
 
   #macOf(use: TokenUse, payload: string): string {
-    const purpose = typeof use === 'string' ? use : `answer ${use.respondsTo.slice(-43)}`
-    const text = `lockstep 1\n${this.#service}\n${purpose}\n${payload}`
+    const text = `lockstep 1\n${this.#service}\n${purposeOf(use)}\n${payload}`
     return base64url(String.fromCharCode(...this.#keyed.clone().update(utf8ToBytes(text)).digest()))
   }
+}
+
+function purposeOf(use: TokenUse): string {
+  if (typeof use === 'string') return use
+  return 'explains' in use
+    ? `reason ${use.explains.slice(-43)}`
+    : `answer ${use.respondsTo.slice(-43)}`
 }
 
 /**
@@ -55,7 +65,10 @@ export class Key {
  *
  * @throws {ServiceError} `malformed`.
  */
-export function messageIn<Message>(token: string, schema: v.GenericSchema<Message>): Message {
+export function messageIn<Message>(
+  token: string,
+  schema: v.GenericSchema<unknown, Message>,
+): Message {
   const result = v.safeParse(schema, jsonIn(token), { abortEarly: true })
   if (result.success) return result.output
   const field = (v.getDotPath(result.issues[0]) ?? 'content').replace(/[^\w.]/g, '?').slice(0, 60)

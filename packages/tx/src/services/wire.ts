@@ -13,6 +13,8 @@ import { parseBranch } from '../core/transaction-id.ts'
 
 export const transactionHeader = 'lockstep-transaction'
 export const voteHeader = 'lockstep-vote'
+/** Explains failed work. It is no part of the vote, because earlier releases refuse a vote with another field. */
+export const reasonHeader = 'lockstep-reason'
 
 /** The maximum number of services in one chain of calls. */
 export const hopsMax = 8

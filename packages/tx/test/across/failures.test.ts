@@ -132,7 +132,11 @@ describe('a call', () => {
     const { branch, db, sell } = await branchOf()
     const late = sell()
     const ended = await branch[end]().catch(({ message }) => message)
-    expect(ended).toBe(end === 'changes' ? 'the work ended before one of its calls' : undefined)
+    expect(ended).toBe(
+      end === 'changes'
+        ? 'lockstep/shop/life1/1: the work ended before one of its calls'
+        : undefined,
+    )
     await expect(late).rejects.toMatchObject({ code: 'transaction-over' })
     expect([...db.ends.values()]).toEqual(['rolled-back'])
   })

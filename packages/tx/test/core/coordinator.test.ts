@@ -65,7 +65,7 @@ test('scenario 9: one that votes no rolls back all, and the error names it', asy
   const { coordinator } = await opened(both)
   await expect(coordinator.run(writeInBoth)).rejects.toMatchObject({
     code: 'rolled-back',
-    message: "'b' cannot commit, so everything was rolled back: no",
+    message: "lockstep/test/life1/1: 'b' cannot commit, so everything was rolled back: no",
     cause: { message: 'no' },
   })
   expect(endsOf(both)).toEqual([['rolled-back'], []])
