@@ -10,9 +10,9 @@ import { backoffMs, type BackoffOptions, messageOf } from '@lockstep/process/asy
 import { jitterOf } from '../core/jitter.ts'
 import { asStored } from '../core/stored-value.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
-import type { SagaObserver } from './observer.ts'
 import type { PlannedStep, StepCall } from './planned-step.ts'
 import type { SagaRules } from './rules.ts'
+import type { SagaEvents } from './saga-events.ts'
 import type { SagaLog } from './saga-log.ts'
 
 /** The context that all sagas of an engine share. */
@@ -20,7 +20,7 @@ export interface SagaContext {
   readonly log: Pick<SagaLog, 'saga' | 'write'>
   readonly clock: InterruptibleClock
   readonly rules: SagaRules
-  readonly observer: Required<SagaObserver>
+  readonly observer: Pick<SagaEvents, 'failed' | 'succeeded' | 'undoing'>
   readonly tracer: Tracer | undefined
   /** Aborted when the engine closes. A saga then stops where it is, and the next incarnation resumes it. */
   readonly closing: Signal
@@ -153,9 +153,10 @@ export class SagaRun {
     for (let attempt = 1; ; attempt++) {
       try {
         result = await traced(tracer, 'step', { step: step.name }, run)
+        observer.succeeded(step.name)
         break
       } catch (error) {
-        observer.failed(this.#id, step.name, error)
+        observer.failed(this.#id, step.name, error, attempt < step.attempts)
         if (attempt >= step.attempts) return this.#forwardPhase.cancel(error)
         await this.#pause(attempt, this.#forwardPhase).catch(() => undefined)
         if (this.#forwardPhase.aborted || deadline.aborted) return
@@ -173,7 +174,7 @@ export class SagaRun {
       result = asStored(returned)
     } catch (error) {
       this.#unstored.set(step, returned)
-      observer.failed(this.#id, step, error)
+      observer.failed(this.#id, step, error, false)
       return this.#forwardPhase.cancel(error)
     }
     const done = new Set([...Object.keys(log.saga(this.#id).results), step])
@@ -197,9 +198,10 @@ export class SagaRun {
         await traced(tracer, 'undo', { step: step.name }, async () =>
           step.undo?.(this.#callOf(step, stopped), result),
         )
+        observer.succeeded(step.name)
         break
       } catch (error) {
-        observer.failed(this.#id, step.name, error)
+        observer.failed(this.#id, step.name, error, true)
         await this.#pause(attempt, closing)
       } finally {
         closing.removeEventListener('abort', stop)

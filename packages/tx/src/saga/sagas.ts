@@ -16,12 +16,13 @@ import {
   type Signal,
   systemClock,
 } from '@lockstep/process'
-import { endsWithin, guardedObserver, messageOf, option } from '@lockstep/process/async'
-import { withoutTransactions } from '@lockstep/process/internal'
+import { endsWithin, messageOf, option } from '@lockstep/process/async'
+import { tracerRule, withoutTransactions } from '@lockstep/process/internal'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import { clockRule, anyDuration, checkTxOptions } from '../core/options.ts'
 import { checkStoreId, ownSagaIn, sagaId, type SagaIssuer } from '../core/saga-id.ts'
 import { asStored } from '../core/stored-value.ts'
+import { kindOf } from '../core/failure-kind.ts'
 import { deadlineOf, invalidTimeoutError } from '../core/timeout.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
 import { checkCoordinatorName } from '../core/transaction-id.ts'
@@ -30,6 +31,7 @@ import type { Saga } from './definition.ts'
 import type { SagaObserver } from './observer.ts'
 import type { PlannedStep } from './planned-step.ts'
 import { type SagaRules, soundSagaRules } from './rules.ts'
+import { SagaEvents } from './saga-events.ts'
 import {
   type LoggedSaga,
   SagaLog,
@@ -82,7 +84,7 @@ interface Start {
 export class Sagas {
   readonly #options: SagasOptions
   readonly #clock: InterruptibleClock
-  readonly #context: SagaContext & { readonly log: SagaLog }
+  readonly #context: SagaContext & { readonly log: SagaLog; readonly observer: SagaEvents }
   readonly #issuer: SagaIssuer
   readonly #incarnation: string
   readonly #closing = new Cancellation()
@@ -106,7 +108,7 @@ export class Sagas {
       runningMax: option.number({ min: 0 }),
       clock: clockRule,
       observer: option.any,
-      tracer: option.having('startActiveSpan'),
+      tracer: tracerRule,
     })
     checkCoordinatorName(options.name)
     checkStoreId(options.store.id)
@@ -114,7 +116,7 @@ export class Sagas {
     if (waiting !== undefined)
       throw new TxError('invalid-option', `'${waiting.name}' sleeps or waits, which needs SqlSagas`)
     const { clock = systemClock, store, tracer } = options
-    const observer = guardedObserver(options.observer, ['failed', 'undoing', 'ended'])
+    const observer = new SagaEvents(options.observer, clock)
     const rules = options[labRules] ?? soundSagaRules
     this.#options = options
     this.#clock = clock
@@ -230,7 +232,7 @@ export class Sagas {
     const run = new SagaRun(id, steps, inFlight, this.#context)
     const { undoing, timeoutMs = 60_000 } = log.saga(id)
     if (undoing !== undefined) return await this.#compensate(id, run, new Error(undoing.why))
-    const deadline = deadlineOf(this.#clock, timeoutMs, signal)
+    const deadline = deadlineOf(this.#clock, timeoutMs, signal, id)
     const forward = await run.forward(deadline).finally(() => deadline.clear())
     if (!forward.isDone) return await this.#compensate(id, run, forward.error)
     const { results } = log.saga(id)
@@ -245,7 +247,10 @@ export class Sagas {
     const why = messageOf(cause)
     const details = { cause, transaction: id }
     if (await endsWithin(undone, { clock: this.#clock, timeoutMs: patienceMs }))
-      throw new TxError('rolled-back', `every step was undone: ${why}`, details)
+      throw new TxError('rolled-back', `every step was undone: ${why}`, {
+        ...details,
+        kind: kindOf(cause),
+      })
     throw new TxError('rolling-back', `some steps are not undone yet: ${why}`, details)
   }
 

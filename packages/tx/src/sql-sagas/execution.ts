@@ -9,7 +9,7 @@ import { Wakeup } from '@lockstep/process/internal'
 import { jitterOf } from '../core/jitter.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
 import { TxError } from '../core/tx-error.ts'
-import type { SagaObserver } from '../saga/observer.ts'
+import type { SagaEvents } from '../saga/saga-events.ts'
 import type { PlannedStep, StepCall } from '../saga/planned-step.ts'
 import { soundSagaRules } from '../saga/rules.ts'
 import { applyRecord, type LoggedSaga, type SagaRecord } from '../saga/saga-log.ts'
@@ -21,7 +21,7 @@ import type { Progress, SagaFailure, SagaRow, RowUpdate } from './row.ts'
 
 /** The engine context of a running saga. */
 export interface ExecutionContext extends RowContext {
-  readonly observer: Required<SagaObserver>
+  readonly observer: SagaEvents
   readonly tracer: Tracer | undefined
   /** A saga that waits for longer is evicted from memory. */
   readonly pollMs: Milliseconds
@@ -154,9 +154,9 @@ export class Execution {
       clock: pausing,
       rules: soundSagaRules,
       observer: {
-        failed: (_, step, error) => this.#failed(step, error),
+        failed: (_, step, error, isRetried) => this.#failed(step, error, isRetried),
+        succeeded: (step) => observer.succeeded(step),
         undoing: (_, error) => observer.undoing(id, error),
-        ended: () => undefined,
       },
       tracer,
       closing: this.owned.stopping,
@@ -199,13 +199,13 @@ export class Execution {
     }
   }
 
-  #failed(step: string, error: unknown): void {
+  #failed(step: string, error: unknown, isRetried: boolean): void {
     // A step that was only told to stop has not failed.
     if (this.owned.stopping.aborted || this.#interrupted.has(step)) return
     this.#resetCrashCount()
     const attempts = this.#failure?.step === step ? this.#failure.attempts + 1 : 1
     this.#failure = { step, error: messageOf(error).slice(0, messageMax), attempts }
-    this.#engine.observer.failed(this.owned.row.id, step, error)
+    this.#engine.observer.failed(this.owned.row.id, step, error, isRetried)
     this.#save().catch(() => undefined)
   }
 

@@ -13,7 +13,7 @@
  */
 import { withReserve } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
-import { guardedObserver, messageOf, option } from '@lockstep/process/async'
+import { messageOf, option } from '@lockstep/process/async'
 import { Wakeup } from '@lockstep/process/internal'
 import { randomId } from '../core/jitter.ts'
 import { checkTxOptions } from '../core/options.ts'
@@ -48,6 +48,7 @@ import { isSameJson } from './same-json.ts'
 import { Statements } from './statements.ts'
 import { type ListOptions, type SagaStatus, statusOf } from './status.ts'
 import { storeIdOf } from './store-id.ts'
+import { WorkerEvents } from './worker-events.ts'
 import { Worker } from './worker.ts'
 
 /** The callers that wait for one saga to end. */
@@ -110,13 +111,7 @@ export class SqlSagas {
   ) {
     const { name, clock = systemClock, pollMs = 500, tracer } = options
     const { leaseMs = 10_000, keepMs = 7 * dayMs, runningMax = 1_000 } = options
-    const observer = guardedObserver(options.observer, [
-      'failed',
-      'undoing',
-      'ended',
-      'parked',
-      'stalled',
-    ])
+    const observer = new WorkerEvents(options.observer, clock)
     const incarnation = randomId(clock)
     this.#issuer = { kind: 'sql', name, store }
     this.#incarnation = incarnation
@@ -135,7 +130,6 @@ export class SqlSagas {
       table: this.#table,
       engines: this.#engines,
       stalled: this.#stalled,
-      parked: (id) => observer.parked(id),
       onReleased: (row) => this.#onReleased(row),
       incarnation,
       plans,

@@ -4,6 +4,8 @@ import type { Engines } from './engines.ts'
 import { Execution, type ExecutionContext } from './execution.ts'
 import type { Plan } from './plan.ts'
 import { idOf, readRow, type SagaRow } from './row.ts'
+import type { WorkerEvents } from './worker-events.ts'
+
 export interface WorkerOptions extends ExecutionContext {
   readonly engines: Engines
   readonly incarnation: string
@@ -11,7 +13,7 @@ export interface WorkerOptions extends ExecutionContext {
   readonly leaseMs: Milliseconds
   readonly keepMs: Milliseconds
   readonly runningMax: number
-  readonly parked: (id: string) => void
+  readonly observer: WorkerEvents
   /** Is called when a saga has left this process. */
   readonly onReleased: (row: SagaRow) => void
 }
@@ -188,14 +190,14 @@ export class Worker {
   }
 
   async #cleanUp(): Promise<void> {
-    const { table, engines, clock, keepMs, parked } = this.#options
+    const { table, engines, clock, keepMs, observer } = this.#options
     await engines.removeExpired()
     const parking = { isParked: true, plans: await engines.plans() }
     const states = ['running', 'waiting', 'compensating'] as const
     const ids = (await table.list({ states, parking, after: undefined, limit: pageMax })).map(
       ({ id }) => id,
     )
-    for (const id of ids) if (!this.#parked.has(id)) parked(id)
+    for (const id of ids) if (!this.#parked.has(id)) observer.parked(id)
     this.#parked = new Set(ids)
     const before = Math.max(0, clock.wall() - keepMs)
     while (!this.closing.aborted && (await table.removeEnded(before)));
@@ -209,7 +211,7 @@ export class Worker {
     return detached(async () => {
       while (!until.aborted) {
         await pause().catch(() => undefined)
-        if (!until.aborted) await work().catch(this.#options.stalled)
+        if (!until.aborted) await this.#options.observer.attempt(work)
       }
     })
   }

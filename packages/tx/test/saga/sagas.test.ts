@@ -97,7 +97,7 @@ test('a step that fails undoes those before it, the last ones first', async () =
   const engine = opened([trip])
   await expect(engine.run(trip, { count: 1 })).rejects.toMatchObject({
     code: 'rolled-back',
-    message: 'every step was undone: fully booked',
+    message: expect.stringMatching(/^lockstep\/.*: every step was undone: fully booked$/),
   })
   expect(leftIn(where)).toEqual([100, 100, 100])
   expect(order.at(-1)).toBe('undo flight')
