@@ -6,6 +6,8 @@ import {
   unlessAborted,
 } from '@lockstep/process'
 import { backoffMs, endsWithin, guarded, option } from '@lockstep/process/async'
+import { observerRule, Outage, reportTo } from '@lockstep/process/internal'
+import type { Observer } from '@lockstep/process/observe'
 import { jitterOf } from '../core/jitter.ts'
 import { clockRule, anyDuration, checkTxOptions } from '../core/options.ts'
 import type { SqlDatabase } from '../local/port.ts'
@@ -28,6 +30,8 @@ export interface RelayOptions {
   /** The pause after an empty outbox, and the first backoff, which doubles up to 30 s. Default: 200 ms. */
   readonly pauseMs?: Milliseconds
   readonly clock?: InterruptibleClock
+  /** Receives the relay's events. A series of failures is one outage there. */
+  readonly observer?: Observer
 }
 
 export const defaultPublishTimeoutMs: Milliseconds = 30_000
@@ -46,6 +50,8 @@ export async function runRelay(
     options
   const failed = guarded('failed', options.failed ?? (() => undefined))
   const deadLettered = guarded('deadLettered', options.deadLettered ?? (() => undefined))
+  const report = reportTo(options.observer, 'outbox')
+  const outage = report && new Outage(report, 'relay', clock)
   const backoff = { firstMs: Math.max(1, pauseMs), longestMs: Math.max(pauseMsMax, pauseMs) }
   let stuck = { key: '', failures: 0 }
   let pauses = 0
@@ -58,13 +64,28 @@ export async function runRelay(
   const pauseAfter = ({ published, failure }: BatchResult): Milliseconds | undefined => {
     if (failure === undefined || published > 0) pauses = 0
     if (failure === undefined || failure.isDead) stuck = { key: '', failures: 0 }
-    if (failure === undefined) return published > 0 ? undefined : pauseMs
-    if (!signal.aborted) failed(failure.error, failure.message)
-    if (failure.isDead) deadLettered(failure.error, failure.message)
+    if (published > 0) report?.('published', 'debug', { count: published })
+    if (failure === undefined) {
+      outage?.succeeded()
+      return published > 0 ? undefined : pauseMs
+    }
+    const { error, message, isDead } = failure
+    const fields = { resource: message.topic, messageId: message.id }
+    if (!signal.aborted) {
+      failed(error, message)
+      outage?.failed(error, fields)
+    }
+    if (isDead) {
+      deadLettered(error, message)
+      report?.('dead-lettered', 'error', { ...fields, error })
+    }
     return backoffMs(backoff, pauses++, jitterOf(clock))
   }
   const pauseAfterError = (error: unknown): Milliseconds => {
-    if (!signal.aborted) failed(error)
+    if (!signal.aborted) {
+      failed(error)
+      outage?.failed(error)
+    }
     return backoffMs(backoff, pauses++, jitterOf(clock))
   }
   while (!signal.aborted) {
@@ -87,5 +108,6 @@ function checkRelayOptions(options: RelayOptions): void {
     publishTimeoutMs: option.duration({ max: 86_400_000 }),
     pauseMs: anyDuration,
     clock: clockRule,
+    observer: observerRule,
   })
 }
