@@ -9,7 +9,7 @@ import { timeoutRule } from './core/timeout.ts'
 import { transactionOver, TxError } from './core/tx-error.ts'
 
 /** Ends the work of a transaction. Returns what `Coordinator.run` returns. */
-type End = (commits: boolean) => Promise<unknown>
+type End = (commits: boolean, cause?: unknown) => Promise<unknown>
 
 /**
  * A coordinator as the `TransactionManager` of `@lockstep/framework/transactions`.
@@ -38,15 +38,17 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
     return new Promise((resolve, reject) => {
       // For the coordinator, the work lasts until `commit` or `rollback` is called.
       const work = async (transaction: GlobalTransaction<All, In>): Promise<void> => {
-        const commits = await new Promise<boolean>((decide) => {
-          this.#ends.set(transaction, (decision) => {
+        const [commits, cause] = await new Promise<Parameters<End>>((decide) => {
+          this.#ends.set(transaction, (...decision) => {
             decide(decision)
             return running
           })
           resolve(transaction)
         })
         if (!commits)
-          throw new TxError('rolled-back', `the application has rolled back ${transaction.id}`)
+          throw (
+            cause ?? new TxError('rolled-back', `the application has rolled back ${transaction.id}`)
+          )
       }
       const running = this.#coordinator.run(work, this.#options)
       running.catch(reject)
@@ -58,9 +60,9 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
     await this.#takeEnd(transaction)(true)
   }
 
-  /** Rolls back all changes. @throws {TxError} `transaction-over` after `commit` or `rollback`. */
-  async rollback(transaction: GlobalTransaction<All, In>): Promise<void> {
-    await this.#takeEnd(transaction)(false).catch(() => undefined)
+  /** Rolls back all changes. The observer gets the `cause`. @throws {TxError} `transaction-over` after `commit` or `rollback`. */
+  async rollback(transaction: GlobalTransaction<All, In>, cause?: unknown): Promise<void> {
+    await this.#takeEnd(transaction)(false, cause).catch(() => undefined)
   }
 
   /** Lets the pools of `@lockstep/tx/orm` follow the framework's current transaction. */

@@ -77,7 +77,8 @@ export interface TransactionManager<T> {
   readonly hasIsolation?: boolean
   begin(options: { readonly isReadOnly: boolean; readonly isolation?: Isolation }): Promise<T>
   commit(transaction: T): Promise<unknown>
-  rollback(transaction: T): Promise<unknown>
+  /** `cause` is the error of the work, for logs. */
+  rollback(transaction: T, cause?: unknown): Promise<unknown>
   /** Sets a savepoint for `nested` work, and returns a function that rolls back to it. */
   savepoint?(transaction: T): Promise<() => Promise<unknown>>
   /** Wraps the work of each transaction, and work that suspends one, for a manager with a context of its own. */
@@ -286,7 +287,7 @@ export class Transactions<T> {
         if (global === undefined) await this.#runInUnit(undefined, () => runHooks(unit))
         else globalUnits.get(global)?.afterCommit.push(...unit.afterCommit)
       },
-      rollback: () => this.#manager.rollback(transaction),
+      rollback: (cause) => this.#manager.rollback(transaction, cause),
     })
   }
 
@@ -321,7 +322,10 @@ export class Transactions<T> {
     unit: Unit<T>,
     work: () => R | Promise<R>,
     shouldRollBack: (error: unknown) => boolean,
-    end: { readonly commit: () => Promise<unknown>; readonly rollback: () => Promise<unknown> },
+    end: {
+      readonly commit: () => Promise<unknown>
+      readonly rollback: (cause: unknown) => Promise<unknown>
+    },
   ): Promise<R> {
     if (this.#manager.joinsGlobal !== undefined) globalUnits.set(Object(unit.transaction), unit)
     let result: R
@@ -330,14 +334,14 @@ export class Transactions<T> {
     } catch (error) {
       if ((await unit.end()) === 'committed') await end.commit()
       // The work's error takes precedence over a rollback error.
-      else await end.rollback().catch(() => undefined)
+      else await end.rollback(error).catch(() => undefined)
       throw error
     }
     if ((await unit.end()) === 'committed') {
       await end.commit()
       return result
     }
-    await end.rollback()
+    await end.rollback(unit.failures[0])
     const message = 'the changes were rolled back, because a participant has failed'
     throw new TransactionError('rolled-back', message, { cause: unit.failures[0] })
   }
