@@ -36,7 +36,7 @@ export class HeldLock {
   readonly #requests: HeldLockRequests
   #untilMs: Milliseconds
   readonly #loss = new Cancellation()
-  /** Stops the background work. */
+  /** Stops the background work. The reason is a `LockError` if the lock did not last until its release. */
   readonly #end = new Cancellation()
   /** The number of unreleased handles. */
   #holdCount = 0
@@ -98,6 +98,14 @@ export class HeldLock {
     return this.#holdCount > 0 ? this.isHeld() : this.#release()
   }
 
+  /** Calls the listener once the lock is released, or with the error once it is lost. */
+  onEnd(listener: (loss: LockError | undefined) => void): void {
+    const end = this.#end
+    const ended = (): void => listener(end.reason instanceof LockError ? end.reason : undefined)
+    if (end.aborted) ended()
+    else end.addEventListener('abort', ended)
+  }
+
   releasedError(): LockError {
     return this.#lostError('the lock was released')
   }
@@ -105,7 +113,7 @@ export class HeldLock {
   async #release(): Promise<boolean> {
     assert(this.#loss.aborted || !this.#end.aborted, 'a lock is released once')
     const wasHeld = this.isHeld()
-    this.#end.cancel()
+    this.#end.cancel(wasHeld ? undefined : this.#lostError('it expired before its release'))
     if (this.#loss.aborted) return false
     const wasOurs = await this.#requests.leave(this.#claim).catch(() => false)
     return wasHeld && wasOurs
@@ -163,8 +171,9 @@ export class HeldLock {
   #lose(why: string): void {
     // A released lock does not count as lost.
     if (this.#end.aborted) return
-    this.#end.cancel()
-    this.#loss.cancel(this.#lostError(why))
+    const loss = this.#lostError(why)
+    this.#end.cancel(loss)
+    this.#loss.cancel(loss)
   }
 
   #lostError(why: string): LockError {

@@ -6,6 +6,7 @@ import {
   throwIfAborted,
 } from '@lockstep/process'
 import { withDeadline } from '@lockstep/process/async'
+import type { Outage } from '@lockstep/process/internal'
 import { HeldLock, type HeldLockRequests } from './held-lock.ts'
 import { LockError, storeFailure } from './lock-error.ts'
 import type { Handover, LockAnswer, LockClaim, LockStore } from './lock-store.ts'
@@ -32,17 +33,20 @@ export class StoreRequests implements HeldLockRequests {
   readonly #store: LockStore
   readonly #timeoutMs: Milliseconds
   readonly #rules: LockRules
+  readonly #outage: Outage | undefined
 
   constructor(
     store: LockStore,
     clock: InterruptibleClock,
     timeoutMs: Milliseconds,
     rules: LockRules,
+    outage: Outage | undefined,
   ) {
     this.#store = store
     this.clock = clock
     this.#timeoutMs = timeoutMs
     this.#rules = rules
+    this.#outage = outage
   }
 
   /** @throws {LockError} `unavailable` if the store fails or is late; or the reason of the signal. */
@@ -135,7 +139,16 @@ export class StoreRequests implements HeldLockRequests {
       late: this.#timeoutError,
       signal,
     }
-    return withDeadline(response.catch(fail), deadline)
+    const timed = withDeadline(response.catch(fail), deadline)
+    const outage = this.#outage
+    if (outage === undefined) return timed
+    timed.then(
+      () => outage.succeeded(),
+      (error: unknown) => {
+        if (error !== signal?.reason && !this.closed.aborted) outage.failed(error)
+      },
+    )
+    return timed
   }
 
   readonly #timeoutError = (): LockError =>

@@ -17,12 +17,20 @@ import {
   systemRandomness,
 } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { KeyedSemaphore } from '@lockstep/process/internal'
+import {
+  KeyedSemaphore,
+  observerRule,
+  Outage,
+  reportTo,
+  tracerRule,
+} from '@lockstep/process/internal'
+import type { Observer, Tracer } from '@lockstep/process/observe'
 import { Acquisition, type ClientContext } from './acquisition.ts'
 import { checkedClient, checkedHoldersMax, checkedResource, checkedTtl } from './claim.ts'
-import { LockHandle } from './held-lock.ts'
+import { type HeldLock, LockHandle } from './held-lock.ts'
 import { Subscription } from './subscription.ts'
 import { closedError } from './lock-error.ts'
+import { LockEvents } from './lock-events.ts'
 import type { LockClaim, LockStore } from './lock-store.ts'
 import type { AcquireOptions, Holder, Lock, LockOptions, Locks } from './locks.ts'
 import { anyDuration, checkLockOptions } from './options.ts'
@@ -43,6 +51,10 @@ export interface ClientOptions {
   readonly client?: string
   /** The source of this client's unique ID. Default: the platform's secure source. Simulations pass their own. */
   readonly randomness?: Randomness
+  /** Receives the events of these locks, such as a lost lock or an outage of the store. */
+  readonly observer?: Observer
+  /** An OpenTelemetry tracer. Each acquisition and each hold gets a span. The work of `using` runs in the latter. */
+  readonly tracer?: Tracer
 }
 
 /** The options of `storedLocks`. */
@@ -72,6 +84,7 @@ export class StoredLocks implements Locks {
   /** A random ID that is unique to this object, also across restarts. */
   readonly #instance: string
   readonly #client: ClientContext
+  readonly #events: LockEvents | undefined
   /** The acquisitions in flight, each until it has its lock or has left the store. */
   readonly #open = new Map<Acquisition, Promise<unknown>>()
   #holders = 0
@@ -83,50 +96,53 @@ export class StoredLocks implements Locks {
       clock: option.having('elapsed', 'sleep'),
       client: option.text,
       randomness: option.having('draw'),
+      observer: observerRule,
+      tracer: tracerRule,
     })
     const {
       store,
       clock = systemClock,
       answerMs = defaultRequestTimeoutMs,
       randomness = systemRandomness,
+      tracer,
     } = options
     this.#store = store
     this.#rules = rules
     this.#name = checkedClient(options.client ?? drawUuid(randomness))
     this.#instance = drawDigits(randomness, instanceBytes)
+    const report = reportTo(options.observer, 'lock')
+    const outage = report && new Outage(report, 'store', clock)
+    this.#events = (report ?? tracer) && new LockEvents(report, tracer, clock)
     const waiters = new Waiters(clock)
     this.#client = {
-      requests: new StoreRequests(store, clock, answerMs, rules),
+      requests: new StoreRequests(store, clock, answerMs, rules, outage),
       localQueues: new KeyedSemaphore(store.waitersMax ?? defaultWaitersMax),
       waiters,
       subscription: new Subscription(store, this.#name, waiters, clock),
     }
   }
 
-  async acquire(resource: string, options: AcquireOptions = {}): Promise<Lock> {
-    const { within } = options
-    if (within instanceof LockHandle && within.resource === resource) {
-      options.signal?.throwIfAborted()
-      return within.held.reenter(checkedHoldersMax(options.holdersMax ?? 1))
-    }
-    return (await this.#run(resource, options, (call) => call.wait(options.waitMs))).enter()
+  acquire(resource: string, options: AcquireOptions = {}): Promise<Lock> {
+    return this.#acquire(resource, options, (lock) => lock)
   }
 
   async tryAcquire(resource: string, options: LockOptions = {}): Promise<Lock | undefined> {
-    return (await this.#run(resource, options, (call) => call.try()))?.enter()
+    const held = await this.#run(resource, options, (call) => call.try())
+    return held && this.#hold(held, (lock) => lock)
   }
 
-  async using<Result>(
+  using<Result>(
     resource: string,
     ...rest: [Work<Result>] | [AcquireOptions, Work<Result>]
   ): Promise<Result> {
-    const [options, work] = rest.length === 1 ? [{}, ...rest] : rest
-    const lock = await this.acquire(resource, options)
-    try {
-      return await work(lock)
-    } finally {
-      await lock.release()
-    }
+    const [options = {}, work] = rest.length === 1 ? [undefined, ...rest] : rest
+    return this.#acquire(resource, options, async (lock) => {
+      try {
+        return await work(lock)
+      } finally {
+        await lock.release()
+      }
+    })
   }
 
   async holderOf(resource: string): Promise<Holder | undefined> {
@@ -147,6 +163,24 @@ export class StoredLocks implements Locks {
     return this.close()
   }
 
+  async #acquire<Result>(
+    resource: string,
+    options: AcquireOptions,
+    use: (lock: Lock) => Result | Promise<Result>,
+  ): Promise<Result> {
+    const { within } = options
+    if (within instanceof LockHandle && within.resource === resource) {
+      options.signal?.throwIfAborted()
+      return use(within.held.reenter(checkedHoldersMax(options.holdersMax ?? 1)))
+    }
+    return this.#hold(await this.#run(resource, options, (call) => call.wait(options.waitMs)), use)
+  }
+
+  #hold<Result>(held: HeldLock, use: (lock: Lock) => Result): Result {
+    if (this.#events === undefined) return use(held.enter())
+    return this.#events.holding(held, () => use(held.enter()))
+  }
+
   #claim(resource: string, { ttlMs = defaultTtlMs, holdersMax = 1 }: LockOptions): LockClaim {
     return {
       resource: checkedResource(resource),
@@ -156,13 +190,13 @@ export class StoredLocks implements Locks {
     }
   }
 
-  #run<Result>(
+  #run<Result extends HeldLock | undefined>(
     resource: string,
     options: LockOptions,
     work: (call: Acquisition) => Promise<Result>,
   ): Promise<Result> {
     const call = new Acquisition(this.#client, () => this.#claim(resource, options), options.signal)
-    const working = work(call)
+    const working = this.#events?.acquiring(resource, () => work(call)) ?? work(call)
     const forget = (): boolean => this.#open.delete(call)
     this.#open.set(call, working.catch(() => call.leaving).then(forget))
     return working

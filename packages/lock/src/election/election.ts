@@ -5,6 +5,8 @@ import {
   systemClock,
 } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
+import { observerRule, Outage, type Report, reportTo } from '@lockstep/process/internal'
+import type { Observer } from '@lockstep/process/observe'
 import { LockError } from '../core/lock-error.ts'
 import type { Holder, Lock, LockOptions, Locks } from '../core/locks.ts'
 import { anyDuration, checkLockOptions } from '../core/options.ts'
@@ -34,6 +36,8 @@ export interface ElectionOptions {
   readonly lookMs?: Milliseconds
   /** Default: the system clock. */
   readonly clock?: InterruptibleClock
+  /** Receives the events of this candidate. Those of the store go to the observer of the locks. */
+  readonly observer?: Observer
 }
 
 /** A timed-out attempt is retried immediately, so this only bounds one `acquire` call. */
@@ -55,6 +59,8 @@ export class Election {
   readonly #name: string
   readonly #pollMs: Milliseconds
   readonly #clock: InterruptibleClock
+  readonly #report: Report | undefined
+  readonly #outage: Outage | undefined
 
   constructor(options: ElectionOptions) {
     checkLockOptions(options, {
@@ -62,12 +68,15 @@ export class Election {
       name: option.required(option.text),
       lookMs: anyDuration,
       clock: option.having('sleep'),
+      observer: observerRule,
     })
     const { locks, name, lookMs = 1_000, clock = systemClock } = options
     this.#locks = locks
     this.#name = name
     this.#pollMs = lookMs
     this.#clock = clock
+    this.#report = reportTo(options.observer, 'lock', { resource: name })
+    this.#outage = this.#report && new Outage(this.#report, 'election', clock)
   }
 
   /**
@@ -77,7 +86,9 @@ export class Election {
   async campaign(options: Omit<LockOptions, 'holdersMax'> = {}): Promise<Leadership> {
     for (;;) {
       try {
-        return leadershipOf(await this.#locks.acquire(this.#name, { ...options, waitMs }))
+        const lock = await this.#locks.acquire(this.#name, { ...options, waitMs })
+        this.#outage?.succeeded()
+        return leadershipOf(lock, this.#report)
       } catch (error) {
         await this.#pauseOrRethrow(error, options.signal)
       }
@@ -94,6 +105,7 @@ export class Election {
       if (signal?.aborted === true) return
       try {
         const leader = await this.#locks.holderOf(this.#name)
+        this.#outage?.succeeded()
         const isSame = last !== 'unknown' && last?.token === leader?.token
         last = leader
         if (!isSame) yield leader
@@ -108,8 +120,10 @@ export class Election {
   async #pauseOrRethrow(error: unknown, signal: AbortSignal | undefined): Promise<void> {
     signal?.throwIfAborted()
     const isTransient = error instanceof LockError && !['closed', 'invalid'].includes(error.kind)
-    if (isTransient && error.code === 'unavailable') await this.#pause(signal)
-    else if (!isTransient || error.code !== 'timeout') throw error
+    if (isTransient && error.code === 'unavailable') {
+      this.#outage?.failed(error)
+      await this.#pause(signal)
+    } else if (!isTransient || error.code !== 'timeout') throw error
   }
 
   /** The caller checks the signal after the pause. */
@@ -119,10 +133,17 @@ export class Election {
   }
 }
 
-function leadershipOf(lock: Lock): Leadership {
+function leadershipOf(lock: Lock, report: Report | undefined): Leadership {
+  const { token, signal } = lock
+  if (report !== undefined) {
+    report('elected', 'debug', { token })
+    signal.addEventListener('abort', () =>
+      report('deposed', 'warn', { token, error: signal.reason }),
+    )
+  }
   return {
-    term: lock.token,
-    signal: lock.signal,
+    term: token,
+    signal,
     isLeading: () => lock.isHeld(),
     resign: async () => void (await lock.release()),
   }
