@@ -31,9 +31,12 @@ import {
   withFact,
 } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
+import { tracerRule } from '@lockstep/process/internal'
+import type { Tracer } from '@lockstep/process/observe'
 import { batchFromStore, type IdGenerator, type NextOptions } from '../generator.ts'
 import { storeBehind } from '../regression-guard.ts'
 import { IdError, storeFailure } from '../id-error.ts'
+import { type Monitor, monitorOf } from '../monitor.ts'
 import { guardedIdObserver, type IdObserver } from '../observer.ts'
 import { checkIdOptions } from '../options.ts'
 import { dayOf } from './day.ts'
@@ -58,6 +61,8 @@ export interface RedisSequenceOptions {
   /** The wall clock says which day it is. Default: the clock of the system. */
   readonly clock?: Pick<InterruptibleClock, 'wall' | 'elapsed'>
   readonly observer?: IdObserver
+  /** An OpenTelemetry tracer. Each load from the store gets a span. */
+  readonly tracer?: Tracer
 }
 
 /** The number within a day has ten digits. */
@@ -83,6 +88,7 @@ export class RedisSequence implements IdGenerator<bigint> {
   readonly #keepForSeconds: string
   readonly #clock: Pick<InterruptibleClock, 'wall' | 'elapsed'>
   readonly #observer: IdObserver | undefined
+  readonly #monitor: Monitor
   /** The highest id that this object has taken. */
   #known: TakenIds = { day: 0, last: 0, era: 0 }
   /** The era, and how far the floor is known to be raised in it. */
@@ -99,6 +105,7 @@ export class RedisSequence implements IdGenerator<bigint> {
       keepForMs: option.duration({ min: 1_000, max: Number.POSITIVE_INFINITY }),
       clock: option.having('wall', 'elapsed'),
       observer: option.any,
+      tracer: tracerRule,
     })
     const {
       redis,
@@ -118,6 +125,7 @@ export class RedisSequence implements IdGenerator<bigint> {
     this.#keepForSeconds = String(Math.ceil(keepForMs / 1000))
     this.#clock = clock
     this.#observer = guardedIdObserver(observer)
+    this.#monitor = monitorOf(options, 'load', name)
   }
 
   async next(options: NextOptions = {}): Promise<bigint> {
@@ -126,7 +134,8 @@ export class RedisSequence implements IdGenerator<bigint> {
   }
 
   nextBatch(count: number, options?: NextOptions): Promise<readonly bigint[]> {
-    return batchFromStore(() => this.#take(count), this.#observer, count, options)
+    const take = () => this.#monitor(() => this.#take(count))
+    return batchFromStore(take, this.#observer, count, options)
   }
 
   async #take(count: number): Promise<bigint[]> {

@@ -1,7 +1,13 @@
 import { Cancellation, type Milliseconds, systemClock } from '@lockstep/process'
 import { IdError } from '../id-error.ts'
+import { type Monitor, monitorOf } from '../monitor.ts'
 import { anyDuration, checkIdOptions } from '../options.ts'
-import { SegmentIds, segmentSettingRules, type SegmentSettings } from './segment-ids.ts'
+import {
+  SegmentIds,
+  segmentSettingRules,
+  type SegmentSettings,
+  sharedMonitor,
+} from './segment-ids.ts'
 
 /** The settings for all tags of a store. */
 export interface LeafSegmentsOptions extends SegmentSettings {
@@ -18,11 +24,13 @@ const refreshDefaultMs: Milliseconds = 60_000
  */
 export class LeafSegments {
   readonly #settings: LeafSegmentsOptions
+  readonly #monitor: Monitor
   readonly #tags = new Map<string, SegmentIds>()
   readonly #cancellation = new Cancellation()
 
   private constructor(settings: LeafSegmentsOptions) {
     this.#settings = settings
+    this.#monitor = monitorOf(settings, 'load')
   }
 
   /** Reads the tags. Rejects with an `IdError` if this fails. */
@@ -52,7 +60,7 @@ export class LeafSegments {
 
   /** Reads the tags again. */
   async refresh(): Promise<void> {
-    const steps = await this.#settings.store.tags()
+    const steps = await this.#monitor(() => this.#settings.store.tags())
     if (this.#cancellation.aborted) return
     for (const [name, ids] of this.#tags) {
       if (steps.has(name)) continue
@@ -61,7 +69,10 @@ export class LeafSegments {
     }
     for (const name of steps.keys()) {
       if (!this.#tags.has(name))
-        this.#tags.set(name, new SegmentIds({ ...this.#settings, tag: name }))
+        this.#tags.set(
+          name,
+          new SegmentIds({ ...this.#settings, tag: name, [sharedMonitor]: this.#monitor }),
+        )
     }
   }
 

@@ -22,10 +22,13 @@ import {
   throwIfAborted,
 } from '@lockstep/process'
 import { option, type OptionRules, withDeadline } from '@lockstep/process/async'
+import { tracerRule } from '@lockstep/process/internal'
+import type { Tracer } from '@lockstep/process/observe'
 import { storeDeadline } from '../deadline.ts'
 import { batchMax, checkBatch, type NextOptions, type SyncIdGenerator } from '../generator.ts'
 import { storeBehind } from '../regression-guard.ts'
 import { closedError, IdError } from '../id-error.ts'
+import { type Monitor, monitorOf } from '../monitor.ts'
 import { guardedIdObserver, type IdObserver } from '../observer.ts'
 
 import { anyDuration, checkIdOptions } from '../options.ts'
@@ -41,15 +44,22 @@ export interface SegmentSettings {
   readonly clock?: InterruptibleClock
   readonly randomness?: Randomness
   readonly observer?: IdObserver
+  /** An OpenTelemetry tracer. Each load from the store gets a span. */
+  readonly tracer?: Tracer
   /** A load that takes longer has failed. Default: 5,000. */
   readonly loadTimeoutMs?: Milliseconds
   readonly [replacedRules]?: SegmentRules
 }
 
+/** The key under which the tags of one store share a monitor, so that its outage is reported once. */
+export const sharedMonitor: unique symbol = Symbol('shared monitor')
+
 /** Options of `SegmentIds`. */
 export interface SegmentIdsOptions extends SegmentSettings {
   /** The name of the counter in the store. */
   readonly tag: string
+  /** @internal */
+  readonly [sharedMonitor]?: Monitor
 }
 
 /** Validation rules for the options shared with `LeafSegments`. */
@@ -58,6 +68,7 @@ export const segmentSettingRules: OptionRules<Omit<SegmentSettings, symbol>> = {
   clock: option.having('elapsed', 'sleep'),
   randomness: option.having('draw'),
   observer: option.any,
+  tracer: tracerRule,
   loadTimeoutMs: anyDuration,
 }
 
@@ -69,6 +80,7 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
   readonly #store: SegmentStore
   readonly #clock: InterruptibleClock
   readonly #observer: IdObserver | undefined
+  readonly #monitor: Monitor
   readonly #loadTimeoutMs: Milliseconds
   readonly #rules: SegmentRules
   readonly #backoff: FailureBackoff
@@ -105,6 +117,7 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
     this.#store = store
     this.#clock = clock
     this.#observer = guardedIdObserver(observer)
+    this.#monitor = options[sharedMonitor] ?? monitorOf(options, 'load', tag)
     this.#loadTimeoutMs = loadTimeoutMs
     this.#rules = rules
     this.#backoff = new FailureBackoff(clock, randomness)
@@ -239,9 +252,10 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
     try {
       // This lets all callers of the same tick add to `#wanted` first.
       await Promise.resolve()
-      const loading = this.#store.load(this.tag, this.#size(step))
       const deadline = storeDeadline(this.#clock, this.#loadTimeoutMs, 'the store did not answer')
-      const segment = await withDeadline(loading, deadline)
+      const segment = await this.#monitor(() =>
+        withDeadline(this.#store.load(this.tag, this.#size(step)), deadline),
+      )
       if (this.#closed !== undefined) throw this.#closed
       if (this.#end !== undefined && segment.first < this.#end) {
         throw storeBehind(`tag '${this.tag}'`, segment.first - 1n, this.#end - 1n)

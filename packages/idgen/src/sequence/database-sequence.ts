@@ -13,10 +13,13 @@ import type { SqlResult } from '@lockstep/drivers'
 import { DurableSql } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
+import { tracerRule } from '@lockstep/process/internal'
+import type { Tracer } from '@lockstep/process/observe'
 import { batchFromStore, type IdGenerator, idMax, type NextOptions } from '../generator.ts'
 import { RegressionGuard, type IdRange, storeBehind } from '../regression-guard.ts'
 import { retryOnConflict } from '../contention.ts'
 import { IdError } from '../id-error.ts'
+import { type Monitor, monitorOf } from '../monitor.ts'
 import { guardedIdObserver, type IdObserver } from '../observer.ts'
 import { checkExact, checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
@@ -38,6 +41,8 @@ export interface DatabaseSequenceOptions extends SqlStoreOptions {
   /** Measures round trips for the observer. Default: the clock of the system. */
   readonly clock?: Pick<InterruptibleClock, 'elapsed'>
   readonly observer?: IdObserver
+  /** An OpenTelemetry tracer. Each load from the store gets a span. */
+  readonly tracer?: Tracer
 }
 
 /** The definition of a new sequence. */
@@ -58,6 +63,7 @@ export class DatabaseSequence implements IdGenerator<bigint> {
   readonly #statements: SequenceStatements
   readonly #clock: Pick<InterruptibleClock, 'elapsed'>
   readonly #observer: IdObserver | undefined
+  readonly #monitor: Monitor
   /** The last known step of the row. An allocation succeeds only if the row still has the same step. */
   #step: bigint | undefined
   readonly #issued = new RegressionGuard()
@@ -69,6 +75,7 @@ export class DatabaseSequence implements IdGenerator<bigint> {
       table: option.text,
       clock: option.having('elapsed'),
       observer: option.any,
+      tracer: tracerRule,
     })
     const {
       database,
@@ -84,6 +91,7 @@ export class DatabaseSequence implements IdGenerator<bigint> {
     this.#statements = sequenceStatements[this.#database.dialect](this.#table)
     this.#clock = clock
     this.#observer = guardedIdObserver(observer)
+    this.#monitor = monitorOf(options, 'load', name)
   }
 
   /**
@@ -115,7 +123,8 @@ export class DatabaseSequence implements IdGenerator<bigint> {
   }
 
   nextBatch(count: number, options?: NextOptions): Promise<readonly bigint[]> {
-    return batchFromStore(() => this.#take(count), this.#observer, count, options)
+    const take = () => this.#monitor(() => this.#take(count))
+    return batchFromStore(take, this.#observer, count, options)
   }
 
   /** Takes `count` ids, or none. */

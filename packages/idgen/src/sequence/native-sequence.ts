@@ -1,9 +1,12 @@
 import { DurableSql } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
+import { tracerRule } from '@lockstep/process/internal'
+import type { Tracer } from '@lockstep/process/observe'
 import { batchFromStore, type IdGenerator, type NextOptions } from '../generator.ts'
 import { storeBehind } from '../regression-guard.ts'
 import { IdError } from '../id-error.ts'
+import { type Monitor, monitorOf } from '../monitor.ts'
 import { guardedIdObserver, type IdObserver } from '../observer.ts'
 import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
@@ -25,6 +28,8 @@ export interface NativeSequenceOptions extends SqlStoreOptions {
   /** Measures round trips for the observer. Default: the clock of the system. */
   readonly clock?: Pick<InterruptibleClock, 'elapsed'>
   readonly observer?: IdObserver
+  /** An OpenTelemetry tracer. Each load from the store gets a span. */
+  readonly tracer?: Tracer
 }
 
 /** Takes ids, and then flushes the log that reserves them. Parameters: name, count. */
@@ -62,6 +67,7 @@ export class NativeSequence implements IdGenerator<bigint> {
   readonly #name: string
   readonly #clock: Pick<InterruptibleClock, 'elapsed'>
   readonly #observer: IdObserver | undefined
+  readonly #monitor: Monitor
   /** The highest id that this process got. */
   #last: bigint | undefined
   /** Whether the sequence regressed. No ids are allocated until it is repaired. */
@@ -75,6 +81,7 @@ export class NativeSequence implements IdGenerator<bigint> {
       name: option.required(option.text),
       clock: option.having('elapsed'),
       observer: option.any,
+      tracer: tracerRule,
     })
     const { database, checksServer, name, clock = systemClock, observer } = options
     this.#database = new DurableSql(database, { checksServer, table: name })
@@ -86,6 +93,7 @@ export class NativeSequence implements IdGenerator<bigint> {
     this.#name = quotable(name)
     this.#clock = clock
     this.#observer = guardedIdObserver(observer)
+    this.#monitor = monitorOf(options, 'load', name)
   }
 
   async next(options: NextOptions = {}): Promise<bigint> {
@@ -94,7 +102,8 @@ export class NativeSequence implements IdGenerator<bigint> {
   }
 
   nextBatch(count: number, options?: NextOptions): Promise<readonly bigint[]> {
-    return batchFromStore(() => this.#take(count), this.#observer, count, options)
+    const take = () => this.#monitor(() => this.#take(count))
+    return batchFromStore(take, this.#observer, count, options)
   }
 
   async #take(count: number): Promise<readonly bigint[]> {

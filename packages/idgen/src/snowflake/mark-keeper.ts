@@ -13,6 +13,7 @@ import { withDeadline } from '@lockstep/process/async'
 import { storeDeadline } from '../deadline.ts'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { IdError } from '../id-error.ts'
+import type { Monitor } from '../monitor.ts'
 import type { IdObserver } from '../observer.ts'
 import type { SnowflakeLayout } from './layout.ts'
 import { adoptLayout } from './layout-change.ts'
@@ -28,6 +29,7 @@ interface KeeperOptions {
   /** How far ahead of the clock ids may be. */
   readonly borrowMs: Milliseconds
   readonly observer: IdObserver | undefined
+  readonly monitor: Monitor
 }
 
 /** The mark of an earlier incarnation, and the keeper for this one. */
@@ -209,10 +211,10 @@ export class MarkKeeper {
   }
 
   async #timed<T>(done: 'loaded' | 'saved', work: () => Promise<T>): Promise<T> {
-    const { clock, observer } = this.#options
+    const { clock, observer, monitor } = this.#options
     const start = clock.elapsed()
     try {
-      const result = await work()
+      const result = await monitor(work)
       observer?.loaded?.(clock.elapsed() - start)
       return result
     } catch (cause) {

@@ -10,6 +10,7 @@
 import { type Milliseconds, throwIfAborted } from '@lockstep/process'
 import { checkBatch, type NextOptions, type SyncIdGenerator } from '../generator.ts'
 import { IdError } from '../id-error.ts'
+import { monitorOf } from '../monitor.ts'
 import type { WorkerLease } from '../worker-lease.ts'
 import type { ClockBack } from './clock-back.ts'
 import { FormattedIds } from './formatted-ids.ts'
@@ -86,6 +87,7 @@ export class Snowflake implements SyncIdGenerator<bigint> {
       aheadMs: markAheadMs,
       borrowMs: aheadTicksMax * layout.tickMs,
       observer,
+      monitor: monitorOf({ observer: options.observer, clock }, 'mark'),
     })
     return new Snowflake(options, loadedMark)
   }

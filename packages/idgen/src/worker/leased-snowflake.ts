@@ -5,8 +5,11 @@ import {
   systemClock,
 } from '@lockstep/process'
 import { endsWithin, messageOf, option } from '@lockstep/process/async'
+import { reportTo, tracerRule } from '@lockstep/process/internal'
+import type { Tracer } from '@lockstep/process/observe'
 import type { NextOptions, SyncIdGenerator } from '../generator.ts'
 import { closedError, IdError } from '../id-error.ts'
+import { monitorOf } from '../monitor.ts'
 import { guardedIdObserver } from '../observer.ts'
 import { checkIdOptions } from '../options.ts'
 import type { SnowflakeForms } from '../snowflake/forms.ts'
@@ -19,6 +22,8 @@ import type { WorkerLeases } from './worker-leases.ts'
 /** Options of `LeasedSnowflake`. `waitMaxMs` also limits how long `next` waits for a new lease. */
 export interface LeasedSnowflakeOptions extends Omit<OpenSnowflakeOptions, 'worker' | 'mark'> {
   readonly leases: WorkerLeases
+  /** An OpenTelemetry tracer. Each attempt to lease a worker id gets a span. */
+  readonly tracer?: Tracer
 }
 
 /** A lease and the generator bound to it. */
@@ -65,6 +70,7 @@ export class LeasedSnowflake implements SyncIdGenerator<bigint> {
     checkIdOptions(options, {
       ...snowflakeOptionRules,
       leases: option.required(option.having('lend')),
+      tracer: tracerRule,
     })
     return new LeasedSnowflake(options, await acquireLease(options))
   }
@@ -169,10 +175,14 @@ export class LeasedSnowflake implements SyncIdGenerator<bigint> {
 
   /** Retries until it gets a worker id; `undefined` once this generator is closed. */
   async #reacquire(): Promise<ActiveLease | undefined> {
+    const { observer } = this.#options
+    const monitor = monitorOf({ observer, clock: this.#clock }, 'lease')
     this.#failure = undefined
     while (!this.#closed.aborted) {
       try {
-        return await acquireLease(this.#options, { waitMaxMs: 0 })
+        const lease = await monitor(() => acquireLease(this.#options, { waitMaxMs: 0 }))
+        reportTo(observer, 'idgen')?.('leased-again', 'info', { workerId: lease.worker.workerId })
+        return lease
       } catch (error) {
         this.#failure = error
         await this.#clock.sleep(retryDelayMs, { background: true })
@@ -186,9 +196,9 @@ async function acquireLease(
   options: LeasedSnowflakeOptions,
   limits?: { readonly waitMaxMs: Milliseconds },
 ): Promise<ActiveLease> {
-  const { leases, clock = systemClock } = options
+  const { leases, clock = systemClock, observer, tracer } = options
   const workersMax = layoutOf(options).workerMax + 1
-  const worker = await LeasedWorker.open({ leases, workersMax, clock, ...limits })
+  const worker = await LeasedWorker.open({ leases, workersMax, clock, observer, tracer, ...limits })
   try {
     return { worker, ids: await Snowflake.open({ ...options, worker, mark: worker.mark }) }
   } catch (error) {

@@ -6,8 +6,11 @@ import {
   withFact,
 } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
+import { type Report, reportTo, tracerRule } from '@lockstep/process/internal'
+import type { Observer, Tracer } from '@lockstep/process/observe'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { IdError } from '../id-error.ts'
+import { type Monitor, monitorOf } from '../monitor.ts'
 import { anyDuration, checkIdOptions } from '../options.ts'
 import type { WorkerLease } from '../worker-lease.ts'
 import { type LeaseRules, soundLease } from './rules.ts'
@@ -26,6 +29,10 @@ export interface LeasedWorkerOptions {
    * 60,000.
    */
   readonly waitMaxMs?: Milliseconds
+  /** Receives the events of the lease. */
+  readonly observer?: Partial<Observer> | undefined
+  /** An OpenTelemetry tracer. Leasing the id gets a span. */
+  readonly tracer?: Tracer | undefined
   /** Default: the correct rules. Labs replace them. */
   readonly [replacedRules]?: LeaseRules
 }
@@ -44,13 +51,15 @@ export class LeasedWorker implements WorkerLease {
   readonly #lease: LentWorker
   readonly #clock: InterruptibleClock
   readonly #rules: LeaseRules
+  readonly #report: Report | undefined
+  readonly #renewals: Monitor
   readonly #cancellation = new Cancellation()
   #heldUntilMs: Milliseconds
 
   private constructor(
     lease: LentWorker,
     heldUntilMs: Milliseconds,
-    { clock = systemClock, [replacedRules]: rules = soundLease }: LeasedWorkerOptions,
+    { clock = systemClock, [replacedRules]: rules = soundLease, observer }: LeasedWorkerOptions,
   ) {
     this.workerId = lease.workerId
     this.mark = lease.mark
@@ -58,6 +67,9 @@ export class LeasedWorker implements WorkerLease {
     this.#clock = clock
     this.#rules = rules
     this.#heldUntilMs = heldUntilMs
+    this.#report = reportTo(observer, 'idgen', { workerId: lease.workerId })
+    this.#renewals = monitorOf({ observer, clock }, 'renewal')
+    this.#report?.('leased', 'debug')
     this.ended = this.#maintainLease()
   }
 
@@ -68,9 +80,12 @@ export class LeasedWorker implements WorkerLease {
       workersMax: option.count(),
       clock: option.having('elapsed', 'sleep'),
       waitMaxMs: anyDuration,
+      observer: option.any,
+      tracer: tracerRule,
     })
     const { clock = systemClock, [replacedRules]: rules = soundLease } = options
-    const { requestedAtMs, lease } = await requestLease(options, clock)
+    const inSpan = monitorOf({ tracer: options.tracer }, 'lease')
+    const { requestedAtMs, lease } = await inSpan(() => requestLease(options, clock))
     const heldUntil = rules.heldUntil(requestedAtMs, clock.elapsed(), lease.forMs)
     return new LeasedWorker(lease, heldUntil, options)
   }
@@ -112,13 +127,14 @@ export class LeasedWorker implements WorkerLease {
   /** Resolves with false if the lease is lost for good. */
   async #renew(): Promise<boolean> {
     const requestedAtMs = this.#clock.elapsed()
-    const isRenewed = await this.#lease.renew()
+    const isRenewed = await this.#renewals(() => this.#lease.renew())
     if (this.#cancellation.aborted) return false
     if (isRenewed) {
       const until = this.#rules.heldUntil(requestedAtMs, this.#clock.elapsed(), this.#lease.forMs)
       this.#heldUntilMs = Math.max(this.#heldUntilMs, until)
     } else {
       this.#heldUntilMs = this.#rules.heldAfterLoss(this.#heldUntilMs)
+      this.#report?.('lease-lost', 'warn')
     }
     return isRenewed
   }
