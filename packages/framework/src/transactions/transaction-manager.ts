@@ -21,7 +21,8 @@ export interface TransactionManager<T> {
     readonly signal?: Signal
   }): Promise<T>
   commit(transaction: T): Promise<unknown>
-  rollback(transaction: T): Promise<unknown>
+  /** `cause` is the error of the work, for logs. */
+  rollback(transaction: T, cause?: unknown): Promise<unknown>
   /** Sets a savepoint for `nested` work, and returns a function that rolls back to it. */
   savepoint?(transaction: T): Promise<() => Promise<unknown>>
   /** Wraps the work of each transaction, and work that suspends one, for a manager with a context of its own. */

@@ -276,7 +276,7 @@ export class Transactions<T> {
         if (global === undefined) await this.#runInUnit(undefined, () => runHooks(unit))
         else globalUnits.get(global)?.afterCommit.push(...unit.afterCommit)
       },
-      rollback: () => this.#manager.rollback(transaction),
+      rollback: (cause) => this.#manager.rollback(transaction, cause),
     })
     return ended.finally(() =>
       unit.afterCompletion.length === 0
@@ -318,7 +318,10 @@ export class Transactions<T> {
     unit: Unit<T>,
     work: () => R | Promise<R>,
     attributes: TransactionAttributes,
-    end: { readonly commit: () => Promise<unknown>; readonly rollback: () => Promise<unknown> },
+    end: {
+      readonly commit: () => Promise<unknown>
+      readonly rollback: (cause: unknown) => Promise<unknown>
+    },
   ): Promise<R> {
     if (this.#manager.joinsGlobal !== undefined) globalUnits.set(Object(unit.transaction), unit)
     let result: R
@@ -327,14 +330,14 @@ export class Transactions<T> {
     } catch (error) {
       if ((await unit.end()) === 'committed') await end.commit()
       // The work's error takes precedence over a rollback error.
-      else await end.rollback().catch(() => undefined)
+      else await end.rollback(error).catch(() => undefined)
       throw error
     }
     if ((await unit.end()) === 'committed') {
       await end.commit()
       return result
     }
-    await end.rollback()
+    await end.rollback(unit.failures[0])
     const message = 'the changes were rolled back, because a participant has failed'
     throw new TransactionError('rolled-back', message, { cause: unit.failures[0] })
   }
