@@ -1,8 +1,7 @@
 import { Cancellation, type Signal } from '@lockstep/process'
-import { option } from '@lockstep/process/async'
 import type { Coordinator } from './core/coordinator.ts'
 import { asCurrent, type CurrentTransaction } from './core/current.ts'
-import type { RunOptions } from './core/coordinator-options.ts'
+import { runOptionRules, type RunOptions } from './core/coordinator-options.ts'
 import type { GlobalTransaction } from './core/global-transaction.ts'
 import { checkTxOptions } from './core/options.ts'
 import type { Mode, Resources } from './core/resource.ts'
@@ -25,11 +24,7 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
 
   /** The options are the defaults of every transaction. The signal holds beside a method's own. */
   constructor(coordinator: Coordinator<All>, options: RunOptions<In> = {}) {
-    checkTxOptions<RunOptions>(options, {
-      mode: option.text,
-      timeoutMs: timeoutRule,
-      signal: option.any,
-    })
+    checkTxOptions<RunOptions>(options, { ...runOptionRules, timeoutMs: timeoutRule })
     this.#coordinator = coordinator
     this.#options = options
   }
@@ -38,7 +33,13 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
   begin(own: RunOptions = {}): Promise<GlobalTransaction<All, In>> {
     const signals = [this.#options.signal, own.signal].filter((signal) => signal !== undefined)
     const either = signals.length === 2 ? eitherOf(signals) : undefined
-    const options = { ...this.#options, ...own, ...(either && { signal: either.signal }) }
+    const isReadOnly = own.isReadOnly === true || this.#options.isReadOnly === true
+    const options = {
+      ...this.#options,
+      ...own,
+      isReadOnly,
+      ...(either && { signal: either.signal }),
+    }
     return new Promise((resolve, reject) => {
       // For the coordinator, the work lasts until `commit` or `rollback` is called.
       const work = async (transaction: GlobalTransaction<All, In>): Promise<void> => {

@@ -50,6 +50,16 @@ export interface RunOptions<In extends Mode = Mode> {
   readonly timeoutMs?: Milliseconds
   /** Rolls everything back when it is aborted before the decision. `run` rejects with its reason. */
   readonly signal?: Signal
+  /** Rolls everything back if the work writes, also in a service. A last resource cannot tell, and causes a warning. */
+  readonly isReadOnly?: boolean
+}
+
+/** The timeout has a check of its own. */
+export const runOptionRules: OptionRules<RunOptions> = {
+  mode: option.oneOf('xa', 'at', 'tcc', 'saga'),
+  timeoutMs: option.any,
+  signal: option.having('addEventListener'),
+  isReadOnly: option.flag,
 }
 
 /** A transaction that committed. */

@@ -26,7 +26,7 @@ import {
   orAborted,
   systemClock,
 } from '@lockstep/process'
-import { endsWithin, messageOf, Semaphore } from '@lockstep/process/async'
+import { endsWithin, messageOf, mistakeIn, Semaphore } from '@lockstep/process/async'
 import { withoutTransactions } from '@lockstep/process/internal'
 import {
   type Committed,
@@ -34,6 +34,7 @@ import {
   type CoordinatorOptions,
   type CoordinatorStatus,
   type RecoveryReport,
+  runOptionRules,
   type RunOptions,
 } from './coordinator-options.ts'
 import { CoordinatorEvents } from './coordinator-events.ts'
@@ -140,6 +141,8 @@ export class Coordinator<All extends Resources> {
       return Promise.reject(takenOver(this.#options.name, false))
     if (this.#refusal !== undefined) return Promise.reject(this.#refusal)
     const { timeoutMs = 60_000, mode = 'xa' as In } = options
+    const mistake = mistakeIn(options, runOptionRules)
+    if (mistake !== undefined) return Promise.reject(new TxError('invalid-option', mistake))
     const invalid = invalidTimeoutError(timeoutMs)
     if (invalid !== undefined) return Promise.reject(invalid)
     const { name: coordinator, unfinishedMax = 10_000 } = this.#options
@@ -210,11 +213,12 @@ export class Coordinator<All extends Resources> {
       mode,
       timeoutMs,
       signal,
+      isReadOnly,
     }: RunOptions<In> & { readonly mode: In; readonly timeoutMs: Milliseconds },
   ): Promise<Committed<Value>> {
     const deadline = deadlineOf(this.#clock, timeoutMs, signal, transaction)
     const { resources, tracer } = this.#options
-    const options = { mode, timeoutMs, deadline, coordinator: this }
+    const options = { mode, timeoutMs, isReadOnly, deadline, coordinator: this }
     const participants = new Participants(transaction, resources, options)
     let value: Value
     let votes: VoteResult

@@ -6,6 +6,7 @@ import {
   throwIfAborted,
 } from '@lockstep/process'
 import { type Deadline, messageOf } from '@lockstep/process/async'
+import { warn } from '@lockstep/process/internal'
 import { Vetoes } from './current.ts'
 import type { DecidedBranch } from './decision-log.ts'
 import { kindOf } from './failure-kind.ts'
@@ -57,6 +58,8 @@ interface Enlisted {
   readonly branch: Branch
   readonly kind: ResourceKind
   readonly isComposite: boolean
+  /** False if the branch may report changes that it does not have. */
+  readonly knowsWrites: boolean
 }
 
 type VotingRules = Pick<TxRules, 'decide' | 'mayCommitAlone'>
@@ -64,6 +67,7 @@ type VotingRules = Pick<TxRules, 'decide' | 'mayCommitAlone'>
 interface ParticipantsOptions<In extends Mode> {
   readonly mode: In
   readonly timeoutMs: Milliseconds
+  readonly isReadOnly?: boolean | undefined
   /** Ends the transaction early. */
   readonly deadline: Deadline
   /** Set at the root. */
@@ -71,6 +75,9 @@ interface ParticipantsOptions<In extends Mode> {
   /** Set in a participant service, which generates its own branch names. */
   readonly joined?: { readonly hops: number; nameOf(resource: string): string }
 }
+
+/** The names of the resources that have caused a warning. */
+const uncheckedResources = new Set<string>()
 
 /** The branches of one transaction, until all of them have voted. */
 export class Participants<All extends Resources, In extends Mode>
@@ -81,6 +88,7 @@ export class Participants<All extends Resources, In extends Mode>
   readonly coordinator: object | undefined
   readonly #resources: All
   readonly #timeoutMs: Milliseconds
+  readonly #isReadOnly: boolean
   readonly #deadline: Deadline
   readonly #enlisted = new Map<string, Promise<Enlisted>>()
   readonly #joined: ParticipantsOptions<In>['joined']
@@ -95,6 +103,7 @@ export class Participants<All extends Resources, In extends Mode>
     this.mode = options.mode
     this.coordinator = options.coordinator
     this.#timeoutMs = options.timeoutMs
+    this.#isReadOnly = options.isReadOnly === true
     this.#deadline = options.deadline
     this.#joined = options.joined
   }
@@ -143,6 +152,7 @@ export class Participants<All extends Resources, In extends Mode>
       id,
       timeoutMs: this.#timeoutMs,
       lifetime: deadline,
+      isReadOnly: this.#isReadOnly,
       isDetached: this.#joined !== undefined,
       passedOn: { mode: this.mode, hops: this.#joined?.hops ?? 0, deadline, transaction: this },
       // Few resources read the signal, and it is made on demand.
@@ -152,7 +162,16 @@ export class Participants<All extends Resources, In extends Mode>
     }
     const { kind = 'xa', isComposite = false } = resource
     try {
-      return { resource: name, id, branch: await resource.begin(options), kind, isComposite }
+      const knowsWrites =
+        kind === 'xa' ? isComposite || resourceDrivers.has(resource) : kind !== 'last'
+      return {
+        resource: name,
+        id,
+        branch: await resource.begin(options),
+        kind,
+        isComposite,
+        knowsWrites,
+      }
     } catch (cause) {
       throw deadline.aborted ? deadline.reason : beginFailure(this.id, name, cause)
     }
@@ -171,7 +190,8 @@ export class Participants<All extends Resources, In extends Mode>
     this.#voters = enlisted
     const quick = enlisted.map(quickVoteOf).filter((vote) => vote !== undefined)
     const needsLog = enlisted.length > 1 || enlisted.some((one) => !rules.mayCommitAlone(one))
-    if (!needsLog || quick.length < enlisted.length) return await this.#voteInSteps(enlisted, rules)
+    if (this.#isReadOnly || !needsLog || quick.length < enlisted.length)
+      return await this.#voteInSteps(enlisted, rules)
     const pendingVotes = quick.map((vote) => vote())
     return { is: 'prepared', branches: await tallyVotes(pendingVotes, rules), last: undefined }
   }
@@ -186,6 +206,7 @@ export class Participants<All extends Resources, In extends Mode>
     )
     // The time ran out meanwhile, and everything is rolled back.
     throwIfAborted(this.#deadline)
+    if (this.#isReadOnly) for (const one of inspected) if (one.key) this.#refuseWrite(one)
     const written = inspected.flatMap(({ resource, kind, branch, key }) =>
       key === undefined ? [] : [{ branch, key: { resource, kind, ...key } }],
     )
@@ -207,6 +228,16 @@ export class Participants<All extends Resources, In extends Mode>
     const branches = written.filter((one) => one !== last).map(({ key }) => key)
     if (branches.length > 0) return { is: 'prepared', branches, last }
     return last === undefined ? { is: 'read-only' } : { is: 'single', last }
+  }
+
+  #refuseWrite({ resource, knowsWrites }: Pick<Enlisted, 'resource' | 'knowsWrites'>): void {
+    if (knowsWrites) {
+      const text = `${this.id} is read-only, but has written to '${resource}', so everything was rolled back`
+      throw new TxError('invalid-option', text, { transaction: this.id })
+    }
+    if (!uncheckedResources.has(resource))
+      warn(`isReadOnly has no effect on '${resource}', which cannot tell reads from writes`)
+    uncheckedResources.add(resource)
   }
 
   /** Records that the transaction has passed its commit point. */

@@ -43,6 +43,8 @@ export interface BranchOptions {
    * not stay tied to a connection of this one.
    */
   readonly isDetached?: boolean
+  /** Whether the transaction must not write. A branch that reports changes then rolls it back. */
+  readonly isReadOnly?: boolean
   /**
    * The context to propagate to a called service.
    *

@@ -131,7 +131,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
   }
 
   #join(): Join {
-    const { passedOn: propagated, timeoutMs } = this.#options
+    const { passedOn: propagated, timeoutMs, isReadOnly } = this.#options
     const { mode = 'xa', hops = 0, deadline, transaction } = propagated ?? {}
     if (hops >= hopsMax)
       throw this.#error(
@@ -141,7 +141,15 @@ export class ServiceBranch<Session> implements Branch<Session> {
     const ms = Math.ceil(deadline?.leftMs ?? timeoutMs)
     const tokens = transaction && carriedTokens.get(transaction)
     const call = randomId(this.#context.clock)
-    return { tx: this.#tx, mode, ms, hops: hops + 1, call, ...(tokens && { tokens: [...tokens] }) }
+    return {
+      tx: this.#tx,
+      mode,
+      ms,
+      hops: hops + 1,
+      call,
+      ...(isReadOnly === true && { isReadOnly }),
+      ...(tokens && { tokens: [...tokens] }),
+    }
   }
 
   #voteIn(vote: string | undefined, token: string): Vote | undefined {

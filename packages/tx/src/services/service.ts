@@ -199,7 +199,7 @@ export class Service<All extends Resources> {
   }
 
   async #prepare<Value>(
-    { tx, mode, ms, hops, tokens }: Join,
+    { tx, mode, ms, hops, tokens, isReadOnly }: Join,
     request: IncomingRequest,
     requestVote: RequestVote,
     work: (transaction: JoinedTransaction<All>) => Promise<Value>,
@@ -210,7 +210,13 @@ export class Service<All extends Resources> {
     requestVote.open()
     const deadline = deadlineOf(clock, timeoutMs, undefined, tx)
     const joined = { hops, nameOf: (resource: string) => drawBranchName(name, resource, clock) }
-    const participants = new Participants(tx, resources, { mode, timeoutMs, deadline, joined })
+    const participants = new Participants(tx, resources, {
+      mode,
+      timeoutMs,
+      isReadOnly,
+      deadline,
+      joined,
+    })
     if (tokens !== undefined) carriedTokens.set(participants, new Map(tokens))
     emitIn(participants, request)
     try {

@@ -44,6 +44,7 @@ export interface Join {
   readonly hops: number
   /** A nonce, so that a vote matches only one call. */
   readonly call: string
+  readonly isReadOnly?: true
   /** The fencing tokens of the locks that the transaction holds. */
   readonly tokens?: readonly (readonly [resource: string, token: number])[]
 }
@@ -120,6 +121,7 @@ export const joinSchema: v.GenericSchema<Join> = v.strictObject({
   ms,
   hops: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(hopsMax)),
   call: name(64),
+  isReadOnly: v.exactOptional(v.literal(true)),
   tokens: v.exactOptional(
     v.array(v.strictTuple([v.string(), v.pipe(v.number(), v.safeInteger())])),
   ),

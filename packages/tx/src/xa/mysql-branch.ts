@@ -13,6 +13,8 @@ import { ownerLock } from './mysql-orphans.ts'
 
 /** The parts of the resource that a branch uses. */
 interface BranchContext {
+  /** Whether the server refuses the branch's writes. */
+  readonly isReadOnly: boolean
   readonly locks: GlobalLockCheck
   /** The connection belongs to the prepared branch from now on. */
   prepared(): void
@@ -50,14 +52,14 @@ export class MysqlBranch<Connection extends MysqlConnection>
     this.session = guardedSession(connection.client, this.#guard, context.locks)
   }
 
-  /** Even a `select` can write, by a function. So the branch never votes 'read only'. */
-  async changes(): Promise<string> {
+  /** Even a `select` can write, by a function. So only a branch that cannot write votes 'read only'. */
+  async changes(): Promise<string | undefined> {
     this.#guard.closeForCommit()
     await this.#context.locks.beforeCommit()
     // A rollback during that wait has released the connection.
     if (this.#isEnded) throw transactionOver(this.#id)
     await this.#connection.query(`xa end ${xidOf(this.#id)}`)
-    return ''
+    return this.#context.isReadOnly ? undefined : ''
   }
 
   async prepare(): Promise<void> {

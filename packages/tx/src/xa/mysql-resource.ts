@@ -53,12 +53,14 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
       // The database may have been down when the coordinator opened.
       if (!this.#mayRecover) await preparedIn(connection)
       this.#mayRecover = true
+      if (options.isReadOnly === true) await connection.query('set transaction read only')
       await connection.query(`xa start ${xidOf(id)}`)
     } catch (error) {
       connection.release(true)
       throw error
     }
     return new MysqlBranch(connection, id, {
+      isReadOnly: options.isReadOnly === true,
       locks: new GlobalLockCheck(this.#driver, connection, id),
       prepared: () => {
         this.#owners.set(id, connection)
