@@ -7,7 +7,7 @@
 import { Expression, Template } from '@lockstep/patterns/behavioral/interpreter/expression'
 import { forwarding } from '@lockstep/patterns/structural/proxy'
 import type { BeanFactory } from './bean-factory.ts'
-import type { BeanType, Token } from './bean-type.ts'
+import type { BeanType, OpenedClass, Token } from './bean-type.ts'
 import type { Steps } from './steps.ts'
 
 /** Resolves the dependencies of one bean. */
@@ -57,7 +57,9 @@ export type ResolvedValue<W> =
             ...dependencies: never[]
           ) => infer T
         ? T
-        : never
+        : W extends OpenedClass<infer T>
+          ? T
+          : never
 
 /** The types to which several dependencies resolve. */
 export type ResolvedValues<W extends readonly unknown[]> = {

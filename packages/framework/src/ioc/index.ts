@@ -2,7 +2,7 @@ export { BeanError, type BeanErrorCode, type BeanFault } from './bean-error.ts'
 export type { BeanFactory } from './bean-factory.ts'
 export { BeanPostProcessor } from './bean-post-processor.ts'
 export { BeanStore } from './bean-store.ts'
-export { type BeanClass, type BeanType, Token } from './bean-type.ts'
+export { type BeanClass, type BeanType, type OpenedClass, Token } from './bean-type.ts'
 export type {
   BeanFactoryAware,
   BeanNameAware,
