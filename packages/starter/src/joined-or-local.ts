@@ -1,0 +1,56 @@
+import { type TransactionAttributes, Transactions } from '@lockstep/framework/transactions'
+import type { Resources } from '@lockstep/tx'
+import { JoiningTransactionManager } from '@lockstep/tx/transaction-manager'
+
+/** Says that the work needs a transaction of its own, once the rules for a caller's request have allowed that. */
+const needsLocal = new Error('the work needs a local transaction')
+
+class JoiningManager extends JoiningTransactionManager<Resources> {
+  readonly hasIsolation = true
+
+  override begin(): Promise<never> {
+    return Promise.reject(needsLocal)
+  }
+}
+
+/** The transactions of a service without a coordinator. Work joins its caller's transaction, or else a local one. */
+export class JoinedOrLocal extends Transactions<unknown> {
+  readonly #local: Transactions<unknown>
+
+  constructor(local: Transactions<unknown>) {
+    super(new JoiningManager())
+    this.#local = local
+  }
+
+  override current(): unknown {
+    return super.current() ?? this.#local.current()
+  }
+
+  override afterCommit(hook: () => unknown): void {
+    if (this.#isLocal) this.#local.afterCommit(hook)
+    else super.afterCommit(hook)
+  }
+
+  override afterCompletion(hook: () => unknown): void {
+    if (this.#isLocal) this.#local.afterCompletion(hook)
+    else super.afterCompletion(hook)
+  }
+
+  override async run<R>(
+    work: () => R | Promise<R>,
+    attributes: TransactionAttributes = {},
+  ): Promise<R> {
+    const { propagation } = attributes
+    if (propagation === 'requires-new' || propagation === 'not-supported' || this.#isLocal)
+      return await this.#local.run(work, attributes)
+    return await super
+      .run(work, attributes)
+      .catch((error: unknown) =>
+        error === needsLocal ? this.#local.run(work, attributes) : Promise.reject(error),
+      )
+  }
+
+  get #isLocal(): boolean {
+    return super.current() === undefined && this.#local.current() !== undefined
+  }
+}

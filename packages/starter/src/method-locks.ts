@@ -1,0 +1,147 @@
+/**
+ * Locks that methods hold for their transactions.
+ *
+ * A lock that is released before the commit lets the next holder read the old row. And any lock can expire. So the
+ * lock is taken before the transaction begins and released after it has ended, and the database checks its token.
+ */
+import { Annotation } from '@lockstep/framework/aop'
+import type { SqlSessionTemplate } from '@lockstep/framework/sql-session'
+import { TransactionError, type Transactions } from '@lockstep/framework/transactions'
+import { type AcquireOptions, type Lock, type Locks, passSqlFence } from '@lockstep/lock'
+import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
+import { carryFencingToken, fencingTokenOf } from '@lockstep/tx'
+import { asGlobal, triesTransactions } from './current-transaction.ts'
+
+/** The lock of a method. */
+export interface LockAttributes extends Pick<AcquireOptions, 'ttlMs' | 'waitMs'> {
+  /** Names the locked resource from the method's arguments. Several are locked in the order of their names. */
+  readonly resource: (...parameters: never[]) => string | readonly string[]
+}
+
+/**
+ * Marks a method that holds a lock until its transaction has ended: `locked.on(Stock, 'take', { resource })`. The
+ * method is transactional even without that mark. The service's database checks the lock's fencing token first, and
+ * the transaction rolls back if the lock is lost.
+ *
+ * The token travels with a global transaction. A method that the transaction reaches later, in any service, re-enters
+ * the lock, and its own database checks the token too.
+ */
+export const locked: Annotation<LockAttributes> = new Annotation('locked')
+
+/** A resource, and the token that its fence must let pass. */
+export type FencingToken = Pick<Lock, 'resource' | 'token'>
+
+/** @throws {InvalidOptionError} */
+export function checkLockAttributes(attributes: LockAttributes): void {
+  checkOptions(attributes, {
+    resource: option.required(option.callback),
+    ttlMs: option.duration(),
+    waitMs: option.duration({ min: 0 }),
+  })
+}
+
+/** Runs work in the method's transaction, which it begins or joins. */
+type Transact = (work: () => Promise<unknown>) => unknown
+
+/** Acquires the locks of methods, and passes their fences in one database. */
+export class MethodLocks {
+  readonly #locks: Locks | undefined
+  readonly #sql: SqlSessionTemplate
+  readonly #transactions: Transactions<unknown>
+  /** The locks that methods of this service have entered, by transaction. */
+  readonly #entered = new WeakMap<object, Map<string, number>>()
+
+  constructor(
+    locks: Locks | undefined,
+    sql: SqlSessionTemplate,
+    transactions: Transactions<unknown>,
+  ) {
+    this.#locks = locks
+    this.#sql = sql
+    this.#transactions = transactions
+  }
+
+  /** The tokens that each action of a transaction must show the database. */
+  tokensOf(transaction: object): readonly FencingToken[] {
+    const entered = this.#entered.get(transaction) ?? []
+    return Array.from(entered, ([resource, token]) => ({ resource, token }))
+  }
+
+  /** Runs a method under its locks. `joined` is the transaction that it will join, if any. */
+  async hold(
+    { resource: resourceOf, ...options }: LockAttributes,
+    call: { readonly parameters: readonly unknown[]; readonly joined: object | undefined },
+    transact: Transact,
+    method: () => unknown,
+  ): Promise<unknown> {
+    const resources = [...new Set([resourceOf(...(call.parameters as never[]))].flat())].toSorted()
+    const acquired: Lock[] = []
+    const release = (): Promise<unknown> => Promise.all(acquired.map((lock) => lock.release()))
+    let isReleasedLater = false
+    try {
+      const tokens: FencingToken[] = []
+      for (const resource of resources) {
+        const carried = call.joined && this.#tokenIn(call.joined, resource)
+        const lock = carried === undefined ? await this.#acquire(resource, options) : undefined
+        if (lock !== undefined) acquired.push(lock)
+        tokens.push({ resource, token: carried ?? (lock as Lock).token })
+      }
+      return await transact(async () => {
+        isReleasedLater = call.joined !== undefined && this.#releaseAtEnd(release)
+        return await this.#whileHeld(acquired, () => this.#enter(tokens).then(method))
+      })
+    } finally {
+      if (!isReleasedLater) await release()
+    }
+  }
+
+  /** @throws {InvalidOptionError} for a new lock within a try, whose cancel would not know of it. */
+  #tokenIn(transaction: object, resource: string): number | undefined {
+    const trying = triesTransactions.get(transaction)
+    const entered = this.#entered.get(trying ?? transaction)?.get(resource)
+    if (trying !== undefined && entered === undefined) {
+      const text = `'${resource}' cannot be locked within a twoPhaseAction. Lock the action's own method, or one that calls it`
+      throw new InvalidOptionError(text)
+    }
+    const global = asGlobal(transaction)
+    return entered ?? (global && fencingTokenOf(global, resource))
+  }
+
+  #acquire(resource: string, options: AcquireOptions): Promise<Lock> {
+    if (this.#locks !== undefined) return this.#locks.acquire(resource, options)
+    const text = `no caller holds the lock of '${resource}', and this service has no locks. Lock it in the caller, or give the service locks`
+    return Promise.reject(new InvalidOptionError(text))
+  }
+
+  /**
+   * False if other code ends the transaction, maybe in another process. The lock then ends with the method, and the
+   * next holder waits at the fence, whose row the transaction has locked.
+   */
+  #releaseAtEnd(release: () => unknown): boolean {
+    try {
+      this.#transactions.afterCompletion(release)
+      return true
+    } catch (error) {
+      if (error instanceof TransactionError && error.code === 'unwanted-transaction') return false
+      throw error
+    }
+  }
+
+  #whileHeld([lock, ...others]: readonly Lock[], work: () => Promise<unknown>): Promise<unknown> {
+    if (lock === undefined) return work()
+    return this.#transactions.run(() => this.#whileHeld(others, work), { signal: lock.signal })
+  }
+
+  async #enter(tokens: readonly FencingToken[]): Promise<void> {
+    const transaction = this.#transactions.current() as object
+    const global = asGlobal(transaction)
+    const entered = this.#entered.get(transaction) ?? new Map<string, number>()
+    this.#entered.set(transaction, entered)
+    for (const token of tokens) {
+      if (global !== undefined) carryFencingToken(global, token)
+      entered.set(token.resource, token.token)
+      // In these modes only actions reach the database, and each passes the fences itself.
+      if (global?.mode !== 'tcc' && global?.mode !== 'saga') await passSqlFence(this.#sql, token)
+    }
+  }
+}

@@ -1,0 +1,34 @@
+import { sqlDriver } from '@lockstep/drivers'
+import { SqlWorkerLeases } from '@lockstep/idgen'
+import { createSqlFence } from '@lockstep/lock'
+import { checkOptions } from '@lockstep/process/async'
+import { warn } from '@lockstep/process/internal'
+import { SqlFences } from '@lockstep/tx'
+import { hasActions } from './actions.ts'
+import { dialectOf } from './dialects.ts'
+import { defaultModes, type TableOptions, tableRules } from './options.ts'
+
+/**
+ * Creates every table that a service with these options needs, and enables AT if that is one of its modes. A
+ * `distributedService` calls this when it starts.
+ *
+ * If everything exists, the account needs no right to create anything. So an owner can call this in a migration,
+ * and the service can run under a restricted account. Several replicas may call it at once.
+ */
+export async function createTables(options: TableOptions): Promise<void> {
+  checkOptions(options, tableRules)
+  const { database, modes = defaultModes, tables = [], ids, coordinator } = options
+  const dialect = dialectOf(database)
+  const definitions = Array.isArray(tables) ? [] : Object.entries(tables)
+  for (const [name, columns] of definitions)
+    await sqlDriver(database).create(`create table if not exists ${name} (${columns})`)
+  await createSqlFence(database)
+  if (hasActions(modes)) await new SqlFences(database).create()
+  if (ids !== undefined) await new SqlWorkerLeases({ database }).create()
+  if (coordinator !== undefined && coordinator.log === undefined)
+    await dialect.decisionLog().create()
+  if (!modes.includes('at')) return
+  const names: readonly string[] = Array.isArray(tables) ? tables : Object.keys(tables)
+  for (const refusal of await dialect.enableAt([...names, 'lock_fences']))
+    warn(`AT will refuse some changes: ${refusal}`)
+}
