@@ -27,6 +27,7 @@ const commands: Readonly<Record<string, () => Promise<(root: Command) => void>>>
   id: async () => (await import('./idgen/id.ts')).addId,
   lock: async () => (await import('./lock/lock.ts')).addLock,
   tx: async () => (await import('./tx/tx.ts')).addTx,
+  init: async () => (await import('./init.ts')).addInit,
   // The benches need all the packages that they compare with, so only a checkout has them.
   ...(isSource && { bench: async () => (await import('./bench.ts')).addBench }),
 }

@@ -50,6 +50,11 @@ export class Refusal extends Error {
     super(`the order is refused: ${reason}`, options)
     this.reason = reason
   }
+
+  /** An error's `code` reaches the caller of a service. */
+  get code(): Reason {
+    return this.reason
+  }
 }
 
 /** What the buyer is told. An order that failed early has no id. */

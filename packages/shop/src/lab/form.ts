@@ -75,9 +75,15 @@ export const form: Form<ShopConfig, ShopOp, ShopValue> = {
   ],
   conflictIn,
   failures,
-  code: ['order-service', 'order-steps', 'checkout', 'order', 'tables', 'shop-context'].map(
-    (name) => `packages/shop/src/${name}.ts`,
-  ),
+  code: [
+    'order-service',
+    'order-steps',
+    'sale-steps',
+    'checkout',
+    'order',
+    'tables',
+    'shop-context',
+  ].map((name) => `packages/shop/src/${name}.ts`),
   load: {
     mix: {},
     operation: ({ index }, { accounts }) => ({ type: 'buy', buyer: (index % accounts) + 1 }),

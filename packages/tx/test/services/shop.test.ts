@@ -78,15 +78,12 @@ describe.skipIf(!hasServer('postgres'))('an order, a stock and an account', () =
   })
 })
 
-test.each(['main.ts', 'services/main.ts'])(
-  'the example %s buys in all modes without a server',
-  async (file) => {
-    const main = fileURLToPath(new URL(`../../example/${file}`, import.meta.url))
-    const { stdout } = await promisify(execFile)(process.execPath, [
-      '--conditions=@lockstep/source',
-      main,
-    ])
-    expect(stdout.match(/^\w+, 2 articles at (?:500: rolled back|5: committed)/gm)).toHaveLength(8)
-    expect(stdout).toContain('"stock":{"free":2,"reserved":0},"accounts":{"free":60,"reserved":0}')
-  },
-)
+test('the example buys in all modes without a server', async () => {
+  const main = fileURLToPath(new URL('../../example/main.ts', import.meta.url))
+  const { stdout } = await promisify(execFile)(process.execPath, [
+    '--conditions=@lockstep/source',
+    main,
+  ])
+  expect(stdout.match(/^\w+, 2 articles at (?:500: rolled back|5: committed)/gm)).toHaveLength(8)
+  expect(stdout).toContain('"stock":{"free":2,"reserved":0},"accounts":{"free":60,"reserved":0}')
+})

@@ -1,0 +1,47 @@
+/** Starts the shop. `--help` lists the flags. */
+import type { ApplicationContext } from '@lockstep/framework/ioc'
+import { registerShutdownHook, WebServer } from '@lockstep/framework/node'
+import { messageOf } from '@lockstep/process/async'
+import { orders, participant } from './services.ts'
+import { type Settings, settingsOf } from './settings.ts'
+import { removeFence } from './without-fence.ts'
+
+const running: ApplicationContext[] = []
+
+/** Starts a service, and returns its address. */
+async function start(name: string, opening: Promise<ApplicationContext>): Promise<string> {
+  const context = await opening
+  await context.refresh()
+  running.push(context)
+  const url = `http://127.0.0.1:${context.getBean(WebServer).port}`
+  console.info(`${name}: ${url}`)
+  return url
+}
+
+/** The order service stops first, because it needs the others to end its transactions. */
+async function close(): Promise<void> {
+  for (const context of running.splice(0).reverse()) await context.close()
+}
+
+async function run(settings: Settings): Promise<void> {
+  const { only, isFenced } = settings
+  if (!isFenced) removeFence()
+  if (only === 'stock' || only === 'accounts') await start(only, participant(settings, only))
+  else {
+    const inner = { ...settings, port: 0 }
+    const stock = settings.stock ?? (await start('stock', participant(inner, 'stock')))
+    const accounts = settings.accounts ?? (await start('accounts', participant(inner, 'accounts')))
+    await start('orders, with the page', orders(settings, stock, accounts))
+  }
+  registerShutdownHook({ close })
+}
+
+try {
+  const settings = settingsOf(process.argv.slice(2), process.env['SHOP_SECRET'])
+  if (typeof settings === 'string') console.info(settings)
+  else await run(settings)
+} catch (error) {
+  console.error(`The shop did not start: ${messageOf(error)}`)
+  await close()
+  process.exit(1)
+}

@@ -1,0 +1,57 @@
+import { transactional } from '@lockstep/framework/transactions'
+import { LockError } from '@lockstep/lock'
+import { currentTransactionId, locked, type RemoteServices } from '@lockstep/starter'
+import { TxError } from '@lockstep/tx'
+import { ServiceCallError } from '@lockstep/tx/services'
+import type { Checkout } from '../checkout.ts'
+import { type Order, type Reason, Refusal } from '../order.ts'
+import type { SaleSteps } from '../sale-steps.ts'
+import type { OrderBook } from './order-book.ts'
+
+/** A replica that crashes or pauses with the lock stops the sale for this long. */
+export const lockMs = 2_000
+
+/** One global transaction over the three services. */
+export class Sale {
+  readonly #services: RemoteServices
+  readonly #steps: SaleSteps
+  readonly #book: OrderBook
+
+  constructor(services: RemoteServices, steps: SaleSteps, book: OrderBook) {
+    this.#services = services
+    this.#steps = steps
+    this.#book = book
+  }
+
+  async sell(order: Order): Promise<void> {
+    console.info(
+      `order ${order.id} of buyer ${order.buyer} is transaction ${currentTransactionId()}`,
+    )
+    await this.#services.call('stock', '/take', order)
+    await this.#services.call('accounts', '/pay', order)
+    await this.#steps.record(order, this.#book)
+  }
+}
+transactional.on(Sale, 'sell', { timeoutMs: 10_000 })
+locked.on(Sale, 'sell', { resource: () => 'tea', ttlMs: lockMs })
+
+/** Tells a refusal from an unknown outcome, as `OrderService` needs it. */
+export function checkoutBy(sale: Sale): Checkout {
+  return {
+    async run(order) {
+      try {
+        await sale.sell(order)
+      } catch (cause) {
+        if (cause instanceof TxError && cause.code === 'outcome-unknown') throw cause
+        throw new Refusal(reasonOf(cause), { cause })
+      }
+    },
+  }
+}
+
+function reasonOf(error: unknown): Reason {
+  if (error instanceof LockError) return error.code === 'lost' ? 'stale-token' : 'unavailable'
+  const code = error instanceof ServiceCallError ? error.reason.code : undefined
+  if (code === 'sold-out' || code === 'no-money') return code
+  return code === 'lost' ? 'stale-token' : 'rolled-back'
+}
