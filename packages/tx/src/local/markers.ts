@@ -3,6 +3,7 @@ import * as v from 'valibot'
 import type { BranchEnd } from '../core/resource.ts'
 import { readStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
+import { ownTransaction } from './conflict-retry.ts'
 import { withReserveConnection } from './transactions-of.ts'
 import { createTable, type SqlDatabase, type Statement, unlessExistsInAnyIndex } from './port.ts'
 
@@ -44,14 +45,12 @@ export class Markers {
     work: (run: Statement) => Promise<Value>,
     timeoutMs: Milliseconds = defaultTimeoutMs,
   ): Promise<Value> {
-    return this.#database.transaction(timeoutMs, (_, run) => work(run))
+    return ownTransaction(this.#database, timeoutMs, work)
   }
 
   /** Like `transaction`, for short work that must not queue behind an exhausted pool. */
   urgentTransaction<Value>(work: (run: Statement) => Promise<Value>): Promise<Value> {
-    return withReserveConnection(this.#database).transaction(defaultTimeoutMs, (_, run) =>
-      work(run),
-    )
+    return ownTransaction(withReserveConnection(this.#database), defaultTimeoutMs, work)
   }
 
   /** The names of the open branches that begin with the prefix. */

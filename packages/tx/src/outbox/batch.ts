@@ -32,6 +32,17 @@ export interface BatchResult {
 /** Runs statements in a transaction, which may be one that is open already. */
 type InTransaction = <Value>(work: (run: Statement) => Promise<Value>) => Promise<Value>
 
+/** How a batch runs its statements. */
+interface Access {
+  readonly inTransaction: InTransaction
+  readonly forUpdate: string
+  /**
+   * Whether a row is deleted before it is published, and restored if that fails. In InnoDB, a sender that repeats
+   * the message locks its id and then waits for its row. A later delete would need that id, and deadlock.
+   */
+  readonly deletesFirst: boolean
+}
+
 const batchMax = 100
 /** No further message of a batch begins after this time, so that the deletions commit. */
 const batchMs: Milliseconds = 5_000
@@ -46,17 +57,21 @@ export async function publishBatch(
   const inOwnTransaction: InTransaction = (work) =>
     database.transaction(statementsMs, (_, run) => work(run))
   // A transaction would keep the only connection from the application, so each statement has its own.
-  if (database.builtOn?.isPool === false) return await publishIn(inOwnTransaction, '', options)
+  if (database.builtOn?.isPool === false)
+    return await publishIn(
+      { inTransaction: inOwnTransaction, forUpdate: '', deletesFirst: false },
+      options,
+    )
   // A second relay waits for the whole batch of the first, and may then need as long itself.
   const timeoutMs = statementsMs + 2 * (batchMs + options.publishTimeoutMs)
+  const deletesFirst = database.builtOn?.dialect === 'mysql'
   return await database.transaction(timeoutMs, (_, run) =>
-    publishIn((work) => work(run), forUpdate, options),
+    publishIn({ inTransaction: (work) => work(run), forUpdate, deletesFirst }, options),
   )
 }
 
 async function publishIn(
-  inTransaction: InTransaction,
-  forUpdate: string,
+  { inTransaction, forUpdate, deletesFirst }: Access,
   options: BatchOptions,
 ): Promise<BatchResult> {
   const { clock, signal, givesUp } = options
@@ -70,14 +85,17 @@ async function publishIn(
     // If the row is gone, another relay is publishing.
     if (row === undefined || signal?.aborted === true) break
     const message = messageOf(row)
+    if (deletesFirst)
+      await inTransaction((run) => run('savepoint unpublished').then(() => remove(run, row)))
     try {
       await publishInTime(message, options)
     } catch (error) {
       const isDead = givesUp?.(message) ?? false
       if (isDead) await inTransaction((run) => moveToDeadLetters(run, row))
+      else if (deletesFirst) await inTransaction((run) => run('rollback to unpublished'))
       return { published, failure: { error, message, isDead } }
     }
-    await inTransaction((run) => remove(run, row))
+    if (!deletesFirst) await inTransaction((run) => remove(run, row))
     published++
     if (clock.elapsed() >= until) break
   }

@@ -10,6 +10,7 @@ import { withoutTransactions } from '@lockstep/process/internal'
 import { blockingGlobalAccess } from '../core/current.ts'
 import type { Resource } from '../core/resource.ts'
 import { TxError } from '../core/tx-error.ts'
+import { ownTransaction } from '../local/conflict-retry.ts'
 import { type Database, type SessionIn, transactionsOf } from '../local/transactions-of.ts'
 import { createTable, type SqlDatabase } from '../local/port.ts'
 import type { Fences } from '../tcc/fence.ts'
@@ -116,7 +117,7 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
   async deadLetters(after?: Pick<DeadLetter, 'position'>): Promise<readonly DeadLetter[]> {
     const sql = `select position, id, topic, body from lockstep_dead_letter
       where position > ? order by position limit ${deadLettersMax}`
-    const rows = await this.#database.transaction(deadLetterMs, (_, run) =>
+    const rows = await ownTransaction(this.#database, deadLetterMs, (run) =>
       run(sql, [after?.position ?? '0']),
     )
     return rows.map((row) => ({ ...messageOf(row), position: String(row['position']) }))
@@ -130,7 +131,7 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
         new TxError('invalid-option', "resolve a dead letter with 'retry' or 'discard'"),
       )
     const where = 'from lockstep_dead_letter where position = ?'
-    return this.#database.transaction(deadLetterMs, async (_, run) => {
+    return ownTransaction(this.#database, deadLetterMs, async (run) => {
       const [row] = await run(`select id, topic, body ${where} ${dialect.forUpdate}`, [
         letter.position,
       ])

@@ -5,6 +5,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import * as v from 'valibot'
 import { checkTxOptions } from '../core/options.ts'
 import { asciiJson } from '../core/stored-value.ts'
+import { ownTransaction, retryingConflicts } from '../local/conflict-retry.ts'
 import {
   type Database,
   withReserveConnection,
@@ -109,21 +110,16 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
     work: (session: Session, fence: Fence) => Promise<FenceChange<Value>>,
   ): Promise<Value> {
     const branch = this.#nameOf(key)
-    return this.#database.transaction(timeoutMs, async (session, run) => {
-      const { value, fence } = await work(session, await this.#lock(branch, run))
-      if (fence === undefined) {
-        // Locking may have inserted an empty row for a branch without a try.
-        await run(
-          "delete from lockstep_fence where branch = ? and calls = '[]' and state = 'trying'",
-          [branch],
-        )
+    let hasWorkBegun = false
+    const attempt = (leftMs: Milliseconds): Promise<Value> =>
+      this.#database.transaction(leftMs, async (session, run) => {
+        const locked = await this.#lock(branch, run)
+        hasWorkBegun = true
+        const { value, fence } = await work(session, locked)
+        await this.#store(branch, fence, run)
         return value
-      }
-      const changes = `state = ?, calls = ?, changed = ${this.#database.dialect.now}`
-      const values = [fence.state, asciiJson(fence.calls), branch]
-      await run(`update lockstep_fence set ${changes} where branch = ?`, values)
-      return value
-    })
+      })
+    return await retryingConflicts(timeoutMs, attempt, () => !hasWorkBegun)
   }
 
   async read(key: string): Promise<Fence | undefined> {
@@ -160,6 +156,19 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
     return found === undefined ? emptyFence : fenceOf(branch, found)
   }
 
+  async #store(branch: string, fence: Fence | undefined, run: Statement): Promise<void> {
+    if (fence === undefined) {
+      // Locking may have inserted an empty row for a branch without a try.
+      const sql =
+        "delete from lockstep_fence where branch = ? and calls = '[]' and state = 'trying'"
+      await run(sql, [branch])
+      return
+    }
+    const changes = `state = ?, calls = ?, changed = ${this.#database.dialect.now}`
+    const values = [fence.state, asciiJson(fence.calls), branch]
+    await run(`update lockstep_fence set ${changes} where branch = ?`, values)
+  }
+
   /** A key that the column would refuse, cut or garble is stored as its prefix and its hash. */
   #nameOf(key: string): string {
     if (this.#database.dialect.isName?.(key) ?? true) return key
@@ -168,7 +177,7 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
   }
 
   #shortTransaction<Value>(work: (run: Statement) => Promise<Value>): Promise<Value> {
-    return this.#database.transaction(shortTimeoutMs, (_, run) => work(run))
+    return ownTransaction(this.#database, shortTimeoutMs, work)
   }
 }
 

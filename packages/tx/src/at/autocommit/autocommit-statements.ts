@@ -1,4 +1,6 @@
+import type { Milliseconds } from '@lockstep/process'
 import type { BranchOptions } from '../../core/resource.ts'
+import { retryingConflicts } from '../../local/conflict-retry.ts'
 import type { Markers } from '../../local/markers.ts'
 import type { SqlDatabase, Statement } from '../../local/port.ts'
 import { StatementGuard } from '../../local/statement-guard.ts'
@@ -103,20 +105,19 @@ export class AutocommitStatements<Session> {
 
   async #commit<Result>(work: (session: Session) => Promise<Result>): Promise<Result> {
     const { database, engine, id, timeoutMs } = this.#options
-    const attempt = {
-      run: () =>
-        database.transaction(
-          timeoutMs,
-          async (session, run) => {
-            this.guard.throwIfOver()
-            const result = await engine.recording(run, id, () => work(session))
-            await this.#admit(run)
-            return result
-          },
-          { isAt: true },
-        ),
-      isLocked: isRowLocked,
-    }
+    const transaction = (leftMs: Milliseconds): Promise<Result> =>
+      database.transaction(
+        leftMs,
+        async (session, run) => {
+          this.guard.throwIfOver()
+          const result = await engine.recording(run, id, () => work(session))
+          await this.#admit(run)
+          return result
+        },
+        { isAt: true },
+      )
+    // A deadlock rolls back only this statement, with its undo records and its marker.
+    const attempt = { run: () => retryingConflicts(timeoutMs, transaction), isLocked: isRowLocked }
     try {
       return await whenUnlocked(attempt, this.#options)
     } catch (error) {
