@@ -13,3 +13,14 @@ export function maskSql(sql: string, quoted: RegExp): string {
     (comment === undefined ? '"' : ' ').repeat(found.length),
   )
 }
+
+/** Blanks out everything in parentheses. */
+export function withoutBrackets(masked: string): string {
+  let depth = 0
+  return masked.replace(/[()]|[^()]+/g, (part) => {
+    if (part === '(') depth++
+    else if (part === ')') depth--
+    else if (depth > 0) return ' '.repeat(part.length)
+    return part
+  })
+}

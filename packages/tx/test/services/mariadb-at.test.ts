@@ -293,6 +293,34 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB with undo records', () => {
       ])
     })
 
+    if (usesMysql) {
+      test('a primary key with a generated column is refused', async () => {
+        await rows(
+          'create table half (a int, b int, c int as (b div 2) stored, primary key (a, c))',
+        )
+        await rows('insert into half (a, b) values (1, 2), (1, 4)')
+        const at = mysqlAtResource(pool)
+        await at.enable()
+        await expect(promised(at, 'delete from half where b = 2')).rejects.toThrow(
+          'generated column',
+        )
+      })
+
+      test('a primary key that the server has added invisibly is a key like any other', async () => {
+        await rows('set global sql_generate_invisible_primary_key = 1')
+        const own = createPool(fixture.server.url.replace(/\w+$/, 'own'))
+        await own.query('create table note (body text)').finally(() => own.end())
+        await rows('set global sql_generate_invisible_primary_key = 0')
+        await rows("insert into note values ('a'), ('a')")
+        const at = mysqlAtResource(pool)
+        await at.enable()
+        await undo(at, await promised(at, 'delete from note limit 1', "update note set body = 'b'"))
+        expect(await rows('select my_row_id as id, body from note')).toEqual(
+          [1, 2].map((id) => ({ id, body: 'a' })),
+        )
+      })
+    }
+
     describe('beside another database', () => {
       beforeAll(async () => {
         for (const sql of [
@@ -336,6 +364,9 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB with undo records', () => {
         'select far.clear()',
         'select * from far.clearing',
         'delete from owner',
+        'with one (n) as (select 1) update far.sum set total = 0',
+        'with one as (select 1), two as (select 2) delete from far_sum',
+        'with one as (select 1) update near, far.sum set total = 0',
       ])('`%s` is refused', async (sql) => {
         await expect(promised(mysqlAtResource(pool), sql)).rejects.toMatchObject({
           code: 'cannot-undo',
@@ -367,6 +398,9 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB with undo records', () => {
         'update near_view set amount = 0',
         'update near join far_sum using (id) set amount = total + 1',
         'update near set amount = far.peek()',
+        ...(usesMysql
+          ? ['with far as (select * from far.sum) update near, far set amount = total + 1']
+          : []),
         'select spend()',
       ])('`%s` runs, and is undone', async (sql) => {
         const at = mysqlAtResource(pool)

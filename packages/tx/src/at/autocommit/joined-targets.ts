@@ -1,7 +1,6 @@
 /** Finds the tables that a multi-table UPDATE or DELETE changes. A table that it only reads may be anywhere. */
-import { maskSql } from '../../local/masked-sql.ts'
-import { withoutBrackets } from './locking-read.ts'
-import { name, type Target, unquoted } from './statement-reach.ts'
+import { withoutBrackets } from '../../local/masked-sql.ts'
+import { maskChange, name, type Target, unquoted } from './statement-reach.ts'
 import type { Catalog } from './triggers.ts'
 
 /** A qualified name, and its alias if it is a table. */
@@ -34,7 +33,7 @@ export function joinedTargetsOf(
   quotes: RegExp,
   { tables: own, names: { database, key } }: Pick<Catalog, 'tables' | 'names'>,
 ): readonly Target[] {
-  const masked = maskSql(sql, quotes)
+  const masked = maskChange(sql, quotes)
   const outer = withoutBrackets(masked)
   const spans = forms.map((form) => form.exec(outer)?.indices?.groups).find(Boolean)
   if (spans === undefined) return []

@@ -5,7 +5,7 @@
  * statement that the patterns do not understand is refused.
  */
 import { TxError } from '../../core/tx-error.ts'
-import { maskSql } from '../../local/masked-sql.ts'
+import { maskSql, withoutBrackets } from '../../local/masked-sql.ts'
 import { name as anyName, unquoted } from './statement-reach.ts'
 
 /** The parts of a `SELECT … FOR UPDATE`. */
@@ -78,15 +78,4 @@ function partsOf(sql: string, masked: string, values: unknown): LockingRead | un
     where: sql.slice(where, tail),
     values: values.slice(valuesBefore(where), valuesBefore(tail)),
   }
-}
-
-/** Blanks out everything in parentheses. */
-export function withoutBrackets(masked: string): string {
-  let depth = 0
-  return masked.replace(/[()]|[^()]+/g, (part) => {
-    if (part === '(') depth++
-    else if (part === ')') depth--
-    else if (depth > 0) return ' '.repeat(part.length)
-    return part
-  })
 }

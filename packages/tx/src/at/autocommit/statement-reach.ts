@@ -1,6 +1,6 @@
 /** Detects statements that may change tables which no trigger covers. */
 import { TxError } from '../../core/tx-error.ts'
-import { maskSql } from '../../local/masked-sql.ts'
+import { maskSql, withoutBrackets } from '../../local/masked-sql.ts'
 import type { Paths, Routine } from './engine.ts'
 import { accentless, nameCharacter } from './names.ts'
 import type { Catalog } from './triggers.ts'
@@ -18,9 +18,19 @@ const target = new RegExp(
   'diu',
 )
 
+const withClause = /^\s*with\b.*?\)(?=\s*(?:select|insert|replace|update|delete)\b)/is
+
+/** Masks a statement, and blanks out its leading `WITH` clause. MySQL and SQLite allow one before a change. */
+export function maskChange(sql: string, quotes: RegExp): string {
+  const masked = maskSql(sql, quotes)
+  if (!/^\s*with\b/i.test(masked)) return masked
+  const [{ length } = ''] = withClause.exec(withoutBrackets(masked)) ?? []
+  return ' '.repeat(length) + masked.slice(length)
+}
+
 /** `undefined` for a statement that begins otherwise, such as a `select`. */
 export function targetOf(sql: string, quotes: RegExp): Target | undefined {
-  const [, ...spans] = target.exec(maskSql(sql, quotes))?.indices ?? []
+  const [, ...spans] = target.exec(maskChange(sql, quotes))?.indices ?? []
   const [first, second] = Array.from(spans, (offset) => offset && unquoted(sql.slice(...offset)))
   if (first === undefined) return undefined
   return second === undefined
@@ -43,7 +53,10 @@ export function refuseStaleTables(sql: string, { staleTables }: Catalog): void {
   const words = new Set(wordsIn(sql))
   for (const [alias, table] of staleTables)
     if (wordsIn(alias).every((word) => words.has(word)))
-      throw new TxError('cannot-undo', `the table ${table} is new or has changed. Call enable()`)
+      throw new TxError(
+        'cannot-undo',
+        `the table ${table} is new or has changed, or this account cannot see its triggers. Call enable()`,
+      )
 }
 
 /**
