@@ -1,5 +1,7 @@
-import type { SqlDriver } from '@lockstep/drivers'
+import { type SqlDriver, sqlFailureOf } from '@lockstep/drivers'
+import { isPermissionDenied } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
+import { TxError } from '../core/tx-error.ts'
 import type { BranchWait } from './connection.ts'
 
 /** Runs a statement of this package. A `?` stands for each value. Returns the rows, if it has any. */
@@ -72,12 +74,32 @@ export function createTable(
   columns: string,
 ): Promise<void> {
   const { tableOptions = '' } = database.dialect
-  return createIn(database, `create table if not exists ${name} (${columns}) ${tableOptions}`)
+  return createIn(database, name, `create table if not exists ${name} (${columns}) ${tableOptions}`)
 }
 
-/** Creates a table or an index, unless it exists. */
-export async function createIn(database: SqlDatabase<unknown>, sql: string): Promise<void> {
-  await (database.create?.(sql) ?? database.transaction(createMs, (_, run) => run(sql)))
+/**
+ * Creates a table or an index of it, unless it exists. Even `if not exists` fails for an account that may create
+ * nothing, so for that one it is enough that the table is there.
+ *
+ * @throws {TxError} `invalid-option` if the account can neither create the table nor read it.
+ */
+export async function createIn(
+  database: SqlDatabase<unknown>,
+  table: string,
+  sql: string,
+): Promise<void> {
+  const runAlone = (text: string): Promise<unknown> =>
+    database.transaction(createMs, (_, run) => run(text))
+  try {
+    await (database.create?.(sql) ?? runAlone(sql))
+  } catch (cause) {
+    if (!isPermissionDenied(cause)) throw cause
+    await runAlone(`select 1 from ${table} where 1 = 0`).catch((error: unknown) => {
+      if (!isPermissionDenied(error) && sqlFailureOf(error) !== 'missing-table') throw error
+      const text = `this account can neither create ${table} nor read it. Make this call once with an account that may create tables, and grant this one SELECT, INSERT, UPDATE and DELETE on ${table}`
+      throw new TxError('invalid-option', text, { cause })
+    })
+  }
 }
 
 /**

@@ -152,7 +152,7 @@ const kinds: Readonly<Record<BankKind, (url: string, effect: Effect) => Bank>> =
 }
 
 /** The same pool or connection, with an effect for each statement. */
-function counted<Target extends object>(target: Target, effect: Effect): Target {
+export function counted<Target extends object>(target: Target, effect: Effect): Target {
   return new Proxy(target, {
     get: (_, name) => {
       const found: unknown = Reflect.get(target, name)

@@ -54,14 +54,17 @@ export class AutocommitResource<Session> implements Resource<Session> {
   }
 
   /**
-   * Installs the triggers on every table. Run this after each migration.
+   * Installs the triggers on every table. Run this after each migration. Several processes may do so at once, also
+   * while transactions run. If everything is up to date, it changes nothing and needs no right to create tables.
    *
    * Returns the reasons why some changes will be refused, such as `note has no primary key`.
+   *
+   * @throws {TxError} `invalid-option` with the remedy, if the account lacks a right.
    */
   async enable(): Promise<readonly string[]> {
     await this.check()
     await this.#markers.create()
-    for (const sql of this.#engine.schema) await createIn(this.#database, sql)
+    for (const sql of this.#engine.schema) await createIn(this.#database, 'lockstep_change', sql)
     return await this.#setTriggers('on')
   }
 
@@ -174,7 +177,10 @@ export class AutocommitResource<Session> implements Resource<Session> {
     const refusals = await this.#withFixedSettings(
       (run) => setTriggers(this.#engine, run, state),
       longWorkMs,
-    )
+    ).catch((cause: unknown) => {
+      const remedy = this.#engine.remedyFor?.(cause)
+      throw remedy === undefined ? cause : new TxError('invalid-option', remedy, { cause })
+    })
     this.#catalog = undefined
     return refusals
   }

@@ -83,6 +83,8 @@ export interface Engine {
   indirectNames(run: Statement): Promise<readonly string[]>
   /** Finds the views and routines that can change another database. Only for a server with several databases. */
   crossDatabasePaths?(run: Statement, names: Names): Promise<CrossDatabasePaths>
+  /** What to do if a change of triggers has failed for a missing right. `undefined` for every other error. */
+  remedyFor?(error: unknown): string | undefined
   /** Drops the cache of `tables`, because the schema may have changed. */
   clearCache?(): void
   /** An expression that writes values as exact literals, with commas between them and none within. */

@@ -23,7 +23,13 @@ interface Trigger {
 const refusalMark = 'cannot undo: '
 const isOurs = (name: string): boolean => name.startsWith('lockstep_')
 
-/** Installs triggers for each table's current columns, or drops ours. Returns why some changes will be refused. */
+/**
+ * Installs triggers for each table's current columns, or drops ours. Returns why some changes will be refused.
+ *
+ * In MySQL each of these statements commits alone, while branches run and other processes do the same. So the new
+ * triggers come before the old ones go, and no change is ever without one. The guards come first, because the
+ * other modes must respect a global lock as soon as AT can take it.
+ */
 export async function setTriggers(
   engine: Engine,
   run: Statement,
@@ -31,16 +37,18 @@ export async function setTriggers(
 ): Promise<readonly string[]> {
   engine.clearCache?.()
   const tables = await businessTables(engine, run)
-  const wanted =
-    state === 'on'
-      ? tables.flatMap((table) => [...triggersOf(engine, table), ...guardsOf(engine, table)])
-      : []
+  const current = [
+    ...tables.flatMap((table) => guardsOf(engine, table)),
+    ...tables.flatMap((table) => triggersOf(engine, table)),
+  ]
   const present = new Set(tables.flatMap(({ triggers }) => triggers.filter(isOurs)))
-  const names = new Set(wanted.map(({ name }) => name))
-  for (const name of present)
-    if (!names.has(name)) await run(`drop trigger if exists ${quoted(name)}`)
-  for (const { name, definition } of wanted)
+  const names = new Set(current.map(({ name }) => name))
+  for (const { name, definition } of state === 'on' ? current : [])
     if (!present.has(name)) await run(`create trigger if not exists ${name} ${definition}`)
+  const outdated = [...present].filter((name) => !names.has(name))
+  // Also those that seem absent: an account that cannot see them must get an error.
+  const disabled = state === 'off' ? [...names].toReversed() : []
+  for (const name of [...outdated, ...disabled]) await run(`drop trigger if exists ${quoted(name)}`)
   const reasons = tables.flatMap((table) =>
     events.flatMap((event) => refusalOf(table, event) ?? []),
   )
@@ -60,9 +68,7 @@ export interface Catalog {
 
 export async function catalogOf(engine: Engine, run: Statement): Promise<Catalog> {
   const tables = await businessTables(engine, run)
-  const stale = tables
-    .filter((table) => triggersOf(engine, table).some(({ name }) => !table.triggers.includes(name)))
-    .map(({ name }) => name)
+  const stale = tables.filter((table) => isStale(engine, table)).map(({ name }) => name)
   const [first] = stale
   const names = await engine.names(run)
   const crossDatabasePaths = await engine.crossDatabasePaths?.(run, names)
@@ -81,6 +87,15 @@ export async function catalogOf(engine: Engine, run: Statement): Promise<Catalog
     unguardedTable,
     staleTables: new Map([...indirect, ...stale.map((name) => [name, name] as const)]),
   }
+}
+
+/** An outdated trigger that `enable` has not dropped yet would write undo records that do not fit the table. */
+function isStale(engine: Engine, table: Table): boolean {
+  const wanted = triggersOf(engine, table).map(({ name }) => name)
+  const present = table.triggers.filter((name) =>
+    events.some((event) => name.startsWith(`lockstep_${event}_`)),
+  )
+  return present.length !== wanted.length || wanted.some((name) => !present.includes(name))
 }
 
 /** Converts a trigger's refusal to a `TxError`. Other errors stay as they are. */

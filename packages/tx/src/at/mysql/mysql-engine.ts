@@ -9,6 +9,7 @@ import type { NameKey } from '../autocommit/names.ts'
 import { groupBy } from '../group-by.ts'
 import { isSameName, namesOf } from './names.ts'
 import { findCrossDatabasePaths } from './other-databases.ts'
+import { remedyFor } from './rights.ts'
 import { fixedSettings, withSettings } from './settings.ts'
 
 /** What a backslash means in quotes depends on the `sql_mode`. */
@@ -61,6 +62,7 @@ const statements: Omit<Engine, 'check' | 'tables'> = {
   quotes: quotes.mysql,
   branch,
   names: namesOf,
+  remedyFor,
   crossDatabasePaths: (run, names) => findCrossDatabasePaths(run, quotes.mysql, names),
   imageBytesMax: '@@max_allowed_packet * 15 div 16',
   foreignKeysTo: async (run, table) =>

@@ -1,8 +1,17 @@
 import { postgresLiteral, type SqlDriver } from '@lockstep/drivers'
+import { isPermissionDenied } from '@lockstep/drivers/internal'
+import { messageOf } from '@lockstep/process/async'
 import { ownerSetting } from '../../local/postgres/local-transaction.ts'
 import { jsonRows } from '../../local/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
-import { hiddenRows, schema, sqlStates, triggerName, withImageSettings } from './schema.ts'
+import {
+  functions,
+  hiddenRows,
+  ownTables,
+  sqlStates,
+  triggerName,
+  withImageSettings,
+} from './schema.ts'
 
 /** A table's catalog metadata. Names are quoted. */
 interface TableMetadata {
@@ -26,6 +35,23 @@ interface TableMetadata {
   /** Tables that change by themselves when this one does: `on delete cascade` and the like. */
   readonly dependents: readonly string[]
 }
+
+/** The SQL that creates or replaces functions, and their bodies as `pg_proc` has them. */
+interface Functions {
+  readonly sql: string
+  readonly bodies: readonly string[]
+}
+
+const sharedFunctions: Functions = {
+  sql: functions,
+  bodies: functions.split('$$').filter((_, at) => at % 2 === 1),
+}
+
+const inOwnSchema = "(select oid from pg_namespace where nspname = 'lockstep')"
+/** The tables and their indexes commit together, and this index comes last. */
+const lastIndex = `select relname from pg_class where relnamespace = ${inOwnSchema} and relname = 'change_row'`
+const missingBodies = `select body from json_array_elements_text($1::json) body
+  where not exists (select from pg_proc where pronamespace = ${inOwnSchema} and prosrc = body)`
 
 /** A trigger whose condition tests this setting does not fire during a rollback. */
 const undoingSetting = 'lockstep.undoing'
@@ -92,9 +118,22 @@ function refusalOf(table: TableMetadata, enabled: readonly string[]): string | u
  * migration, because it also looks for triggers and foreign keys that are new.
  *
  * @throws {TxError} `cannot-undo` with the reason, if changes of a table could not be undone.
+ * @throws {TxError} `invalid-option` if something is missing or outdated, and the role may not change it.
  */
 export async function enableTables(driver: SqlDriver, tables: readonly string[]): Promise<void> {
-  await driver.create(schema)
+  try {
+    await install(driver, tables)
+  } catch (cause) {
+    if (!isPermissionDenied(cause)) throw cause
+    const text = `AT is not set up for this role (${messageOf(cause)}). Call enable once as the owner of the tables, and grant this role USAGE on the schema lockstep`
+    throw new TxError('invalid-option', text, { cause })
+  }
+}
+
+async function install(driver: SqlDriver, tables: readonly string[]): Promise<void> {
+  // Even `create index if not exists` locks its table, which could deadlock with a running branch.
+  if ((await driver.query(lastIndex)).rows.length === 0) await driver.create(ownTables)
+  await replaceFunctions(driver, sharedFunctions)
   const metadata = await jsonRows<TableMetadata>(driver, catalog, [JSON.stringify(tables)])
   const names = metadata.map(({ name }) => name)
   for (const table of metadata) {
@@ -102,11 +141,20 @@ export async function enableTables(driver: SqlDriver, tables: readonly string[])
     if (refusal !== undefined) throw new TxError('cannot-undo', refusal)
   }
   // A table at a time, because a transaction that holds one and waits for the next would block both.
-  await driver.create(
-    ...metadata.map(
-      (table) => routineText(table) + guardText(table) + (table.isReady ? '' : triggersText(table)),
-    ),
-  )
+  for (const table of metadata) {
+    for (const one of [routineOf(table), guardOf(table)]) await replaceFunctions(driver, one)
+    if (!table.isReady) await driver.create(triggersText(table))
+  }
+}
+
+/** For a role that does not own the functions, it is enough that they are up to date. */
+async function replaceFunctions(driver: SqlDriver, { sql, bodies }: Functions): Promise<void> {
+  try {
+    await driver.create(sql)
+  } catch (error) {
+    if (!isPermissionDenied(error)) throw error
+    if ((await driver.query(missingBodies, [JSON.stringify(bodies)])).rows.length > 0) throw error
+  }
 }
 
 /** An expression for the text of some columns of a row, such as `old`. */
@@ -120,7 +168,7 @@ function textOf(row: string, columns: readonly string[]): string {
  * The trigger function that enforces global locks on the other modes, whose write to a locked row would block
  * AT's rollback. It is SECURITY DEFINER, because their role may have no privileges in our schema.
  */
-function guardText({ key, routine }: TableMetadata): string {
+function guardOf({ key, routine }: TableMetadata): Functions {
   const keyOf = (row: string, unless: string): string =>
     `case when tg_op <> '${unless}' then ${textOf(row, key)} end`
   const body = `
@@ -132,12 +180,13 @@ begin
   where c.relation = tg_relid and c.key in (old_key, new_key);
   return null;
 end`
-  return `create or replace function lockstep.guard_${routine}() returns trigger language plpgsql security definer
+  const sql = `create or replace function lockstep.guard_${routine}() returns trigger language plpgsql security definer
     set search_path = pg_catalog, pg_temp set enable_seqscan = off ${withImageSettings} as ${postgresLiteral(body)};`
+  return { sql, bodies: [body] }
 }
 
 /** The trigger function that records each changed row's images, and takes its global lock. */
-function routineText({ key, fixed, routine }: TableMetadata): string {
+function routineOf({ key, fixed, routine }: TableMetadata): Functions {
   const refuse = (text: string): string =>
     `raise exception '${text}', row_key, lockstep.full_name(tg_relid) using errcode = '${sqlStates.final}'`
   const keepsIdentity = `
@@ -160,8 +209,9 @@ begin
   values (own, tg_relid, row_key, old::text, new::text);
   return null;
 end`
-  return `create or replace function lockstep.${routine}() returns trigger language plpgsql
+  const sql = `create or replace function lockstep.${routine}() returns trigger language plpgsql
     ${withImageSettings} as ${postgresLiteral(body)};`
+  return { sql, bodies: [body] }
 }
 
 /** This locks the table exclusively, so it is skipped for a table that is already set up. */

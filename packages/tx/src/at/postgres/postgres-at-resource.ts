@@ -62,9 +62,10 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
 
   /**
    * Sets up tables for AT. Run this with each migration, because it also looks for triggers and foreign keys
-   * that are new.
+   * that are new. If everything is up to date, the role needs no right to create or own anything.
    *
    * @throws {TxError} `cannot-undo` with the reason, if changes of a table could not be undone.
+   * @throws {TxError} `invalid-option` with the remedy, if the role lacks a right.
    */
   static async enable(
     database: PostgresSource | PostgresClient,

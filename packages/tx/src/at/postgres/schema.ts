@@ -32,7 +32,7 @@ export const imageSettings: readonly string[] = [
 export const withImageSettings: string = imageSettings.map((one) => `set ${one}`).join(' ')
 
 /**
- * The tables and functions that every database with AT needs.
+ * The tables that every database with AT needs.
  *
  * A row of `branch` is a branch that has committed in this database and waits for the decision. If
  * `undone_at` is set, the branch was rolled back: a local transaction that comes later finds the row, and
@@ -41,7 +41,7 @@ export const withImageSettings: string = imageSettings.map((one) => `set ${one}`
  * A row of `change` is the undo record of one row, and its global lock at the same time. Two transactions
  * cannot record the same row at the same moment, because the database lets only one of them change it.
  */
-export const schema: string = `
+export const ownTables: string = `
 create schema if not exists lockstep;
 create table if not exists lockstep.branch (
   id text collate "C" primary key,
@@ -57,8 +57,10 @@ create table if not exists lockstep.change (
   after text,
   primary key (branch, position)
 );
-create index if not exists change_row on lockstep.change (relation, key);
+create index if not exists change_row on lockstep.change (relation, key);`
 
+/** The functions that every database with AT needs. Each body is quoted by `$$`. */
+export const functions: string = `
 create or replace function lockstep.full_name(relation oid) returns text language sql as $$
   select format('%I.%I', n.nspname, c.relname) from pg_class c join pg_namespace n on n.oid = c.relnamespace
   where c.oid = relation
