@@ -15,7 +15,7 @@ jobs:
   ci:
     runs-on: ubuntu-latest
     # Twice the time that `.ci/run` takes on two cores.
-    timeout-minutes: 45
+    timeout-minutes: 80
     # Debian 12 with Node 20. With --init, the child processes of killed nodes are reaped.
     container:
       image: node:20-bookworm
@@ -24,6 +24,9 @@ jobs:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: npm install --global "$(node -p "require('./package.json').packageManager")"
+      # `.ci/run` installs MySQL with it.
+      - uses: mamba-org/setup-micromamba@v2
+        with: { init-shell: none }
       - run: .ci/run
 
   # These have no bundled Node, and none of the servers.
