@@ -41,9 +41,7 @@ export const types = {
   'timestamp(6) null': ["'2024-10-27 02:30:00.5'", '0'],
   'timestamp(6) null on update now(6)': ["'2001-01-01'"],
   point: ['point(0.1, 2)'],
-  ...(usesMysql
-    ? { 'point srid 4326': ["st_geomfromtext('point(1 2)', 4326)"] }
-    : { inet6: ["'::1'"] }),
+  ...(usesMysql ? { geometry: ["st_geomfromtext('point(1 2)', 4326)"] } : { inet6: ["'::1'"] }),
 }
 
 const flavor: SqlFlavor = {
