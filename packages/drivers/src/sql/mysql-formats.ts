@@ -19,12 +19,32 @@ interface Field {
 }
 
 /** Keeps the rows in the client's format. */
-export function resultOf([result]: MysqlReply): SqlResult {
+export function resultOf(reply: MysqlReply): SqlResult {
+  const parts = partsOf(reply)
+  if (parts !== undefined) return joined(parts.map(resultOf))
+  const [result] = reply
   if (Array.isArray(result)) return { rows: result, insertId: '', changed: result.length }
   const { affectedRows, insertId, info = '' } = result as Header
   // Without the client's flag FOUND_ROWS, `affectedRows` leaves out the rows that kept their values.
   const [, matched = affectedRows] = /^Rows matched: (\d+)/.exec(info) ?? []
   return { rows: [], insertId: String(insertId), changed: Number(matched) }
+}
+
+/** The client reads an insert ID as signed, so the key of a `BIGINT UNSIGNED` can come out negative. */
+export function withUnsignedId(result: SqlResult): SqlResult {
+  if (!result.insertId.startsWith('-')) return result
+  return { ...result, insertId: String(BigInt.asUintN(64, BigInt(result.insertId))) }
+}
+
+/** The reply to the call of a procedure has a result for each of its selects, and then a header. */
+function partsOf([results, fields]: MysqlReply): readonly MysqlReply[] | undefined {
+  const isNested = (one: unknown): boolean => one === undefined || Array.isArray(one)
+  if (!Array.isArray(results) || !Array.isArray(fields) || !fields.some(isNested)) return undefined
+  return results.map((result: unknown, index) => [result, fields[index]])
+}
+
+function joined(results: readonly SqlResult[]): SqlResult {
+  return { ...(results.at(-1) as SqlResult), rows: results.flatMap(({ rows }) => rows) }
 }
 
 /** The bits of a header's status. */
@@ -43,6 +63,8 @@ export function isAutocommitted(reply: MysqlReply): boolean {
 
 /** The rows by column name, whatever the client's `rowsAsArray` and `nestTables` are. */
 export function plainResult(reply: MysqlReply): SqlResult {
+  const parts = partsOf(reply)
+  if (parts !== undefined) return joined(parts.map(plainResult))
   const [rows, fields] = reply
   if (!Array.isArray(rows)) return resultOf(reply)
   const plain = Array.isArray(fields) ? rows.map((row: Row) => plainRow(row, fields)) : rows

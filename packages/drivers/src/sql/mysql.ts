@@ -1,7 +1,7 @@
 import { checkOptions, option } from '@lockstep/process/async'
 import { hasMethods } from '../methods.ts'
 import { mysqlRisks } from '../server-risks.ts'
-import { type Autocommit, type SqlAdapter, statementsOnly } from './adapter.ts'
+import { type Autocommit, type Probe, type SqlAdapter, statementsOnly } from './adapter.ts'
 import { driverFor } from './common-driver.ts'
 import { connectionOf, fromPool, perStatementRunner, onConnection } from './connections.ts'
 import {
@@ -10,10 +10,13 @@ import {
   plainResult,
   resultOf,
   safeValue,
+  withUnsignedId,
 } from './mysql-formats.ts'
-import type { SqlConnection, SqlDriver, SqlRunner } from './port.ts'
+import { withExactNumbers } from './mysql-numbers.ts'
+import { notePrepared } from './mysql-prepared.ts'
+import type { SqlConnection, SqlDriver, SqlRunner, TextRow } from './port.ts'
 import { asText } from './text-rows.ts'
-import { serverOf } from './versions.ts'
+import { isBefore, serverOf, type SqlServer } from './versions.ts'
 
 /** The subset of a connection of `mysql2/promise` that Lockstep uses. */
 export interface MysqlClient {
@@ -68,8 +71,12 @@ function adapterOf(given: MysqlPool | MysqlCallbackPool | MysqlClient): SqlAdapt
     (given as { promise?(): MysqlPool | MysqlClient }).promise?.() ??
     (given as MysqlPool | MysqlClient)
   const isMysql2 = hasMethods(client, 'escapeId')
+  let server: SqlServer | undefined
+  const probe = probeOf((found) => (server = found))
+  const infersTypes = (): boolean =>
+    server?.product === 'MySQL' && !isBefore(server.version, '8.0.22')
   if (!('getConnection' in client)) {
-    const direct = runnerOf(client)
+    const direct = runnerOf(client, infersTypes)
     if (!isMysql2) return statementsOnly(direct)
     const autocommit = autocommitOf(client)
     const isInTransaction = async (): Promise<boolean> => !(await autocommit('do 0')).isCommitted
@@ -78,7 +85,7 @@ function adapterOf(given: MysqlPool | MysqlCallbackPool | MysqlClient): SqlAdapt
   const connect = async (): Promise<SqlConnection<MysqlClient>> => {
     const pooled = await client.getConnection()
     const release = (isBroken: boolean): void => (isBroken ? pooled.destroy() : pooled.release())
-    return connectionOf(runnerOf(pooled), pooled, release)
+    return connectionOf(runnerOf(pooled, infersTypes), pooled, release)
   }
   // A pool cluster and its namespaces lack some methods of a pool, but they hand out the same connections.
   const isCluster = 'poolCluster' in client || 'poolNamespace' in client
@@ -91,12 +98,26 @@ function adapterOf(given: MysqlPool | MysqlCallbackPool | MysqlClient): SqlAdapt
       probe,
       autocommit: querying === undefined ? onPooled : autocommitOf(querying),
     }),
-    direct: querying === undefined ? perStatementRunner('mysql', connect) : runnerOf(querying),
+    direct:
+      querying === undefined
+        ? perStatementRunner('mysql', connect)
+        : poolRunner(runnerOf(querying, infersTypes), connect),
     source: {
       type: 'pool',
       size: sizeOf(client),
       connect: (signal) => fromPool(connect(), signal),
       autocommitOn: autocommitOf,
+    },
+  }
+}
+
+/** A prepared statement belongs to one connection, so the pool must not choose that one unseen. */
+function poolRunner(pool: SqlRunner, connect: () => Promise<SqlConnection>): SqlRunner {
+  return {
+    ...pool,
+    async execute(sql, values) {
+      const connection = await connect()
+      return connection.execute(sql, values).finally(() => connection.release())
     },
   }
 }
@@ -110,10 +131,11 @@ function sizeOf(pool: MysqlPool): number | undefined {
   return limit === 0 ? undefined : limit
 }
 
-const probe: SqlAdapter<unknown>['probe'] = {
-  sql: `select version() as version, cast(@@autocommit + 0 as char) as autocommit, concat(@@completion_type) as completion,
-    concat(@@innodb_flush_log_at_trx_commit) as \`flush\`, concat(if(@@log_bin, @@sync_binlog, 1)) as \`binlog\``,
-  read: ({ version = null, autocommit, completion, ...settings }) => ({
+const probeSql = `select version() as version, cast(@@autocommit + 0 as char) as autocommit, concat(@@completion_type) as completion,
+    concat(@@innodb_flush_log_at_trx_commit) as \`flush\`, concat(if(@@log_bin, @@sync_binlog, 1)) as \`binlog\``
+
+function probeIn({ version = null, autocommit, completion, ...settings }: TextRow): Probe {
+  return {
     server: serverOf(version?.includes('MariaDB') === true ? 'MariaDB' : 'MySQL', version),
     defaults: {
       autocommits: autocommit !== '0',
@@ -121,7 +143,18 @@ const probe: SqlAdapter<unknown>['probe'] = {
         completion === 'CHAIN' || completion === 'RELEASE' ? ' and no chain no release' : '',
     },
     risks: mysqlRisks(settings),
-  }),
+  }
+}
+
+function probeOf(onServer: (server: SqlServer | undefined) => void): SqlAdapter<unknown>['probe'] {
+  return {
+    sql: probeSql,
+    read(row) {
+      const found = probeIn(row)
+      onServer(found.server)
+      return found
+    },
+  }
 }
 
 function autocommitOf(client: MysqlClient): Autocommit {
@@ -131,7 +164,7 @@ function autocommitOf(client: MysqlClient): Autocommit {
   }
 }
 
-function runnerOf(client: MysqlClient): SqlRunner {
+function runnerOf(client: MysqlClient, infersTypes: () => boolean): SqlRunner {
   const isMysql2 = hasMethods(client, 'escapeId')
   return {
     dialect: 'mysql',
@@ -140,13 +173,18 @@ function runnerOf(client: MysqlClient): SqlRunner {
       return asText(plainResult(await client.query(sql, safe as string[])))
     },
     // A prepared statement keeps the values apart from the text. Not every statement can be prepared.
-    execute: async (sql, values = []) => {
+    execute: async (text, unbound = []) => {
+      const { sql, values } =
+        client.execute === undefined
+          ? { sql: text, values: unbound }
+          : withExactNumbers(text, unbound, infersTypes())
       const given = [...values] as string[]
       // Otherwise the client rounds an integer above 2^53, such as a Snowflake ID. This returns it as a
       // string.
       const statement = (isMysql2 ? { sql, supportBigNumbers: true } : sql) as string
+      if (given.length > 0) notePrepared(client, statement)
       const prepared = given.length === 0 ? undefined : client.execute?.(statement, given)
-      return resultOf(await (prepared ?? client.query(statement, given)))
+      return withUnsignedId(resultOf(await (prepared ?? client.query(statement, given))))
     },
   }
 }

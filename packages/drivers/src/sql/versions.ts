@@ -40,7 +40,7 @@ export function checkVersion(
   throw new DriverError('unsupported-server', text)
 }
 
-function isBefore(version: string, other: string): boolean {
+export function isBefore(version: string, other: string): boolean {
   const parts = version.split('.').map(Number)
   const differences = other.split('.').map((part, index) => (parts[index] ?? 0) - Number(part))
   return (differences.find((difference) => difference !== 0) ?? 0) < 0

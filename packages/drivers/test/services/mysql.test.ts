@@ -4,6 +4,9 @@ import mysql from 'mysql2/promise'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { sqlDriver } from '../../src/index.ts'
 import { sqlCases } from '../sql-cases.ts'
+import { executeCases } from './mysql-execute-cases.ts'
+
+const autocommit = (connection) => void connection.query('set autocommit = 1')
 
 describe.skipIf(!hasServer('mariadb'))(
   'MariaDB with autocommit off and no backslash escapes',
@@ -40,6 +43,10 @@ describe.skipIf(!hasServer('mariadb'))(
 
     describe('by one connection', () => {
       sqlCases(async () => sqlDriver(kept(await mysql.createConnection({ uri: server.url }))))
+    })
+
+    describe('the statements of an application', () => {
+      executeCases(() => pool({ connectionLimit: 1 }).on('connection', autocommit))
     })
 
     test('a commit does not close its connection, and a pool tells its size', async () => {

@@ -47,8 +47,8 @@ export class BaseExecutor implements Executor {
 
   async update(_: UpdateStatement<never>, sql: BoundSql): Promise<SqlResult> {
     this.clearLocalCache()
-    const { rows, rowCount } = await this.#transaction.execute(sql)
-    return { rows: rows.map(plainRow), rowCount }
+    const { rows, rowCount, insertId } = await this.#transaction.execute(sql)
+    return { rows: rows.map(plainRow), rowCount, ...(insertId !== undefined && { insertId }) }
   }
 
   lock(sql: BoundSql): Promise<SqlResult> {

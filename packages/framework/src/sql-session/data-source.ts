@@ -13,10 +13,15 @@ export type { Row, SqlValue } from '@lockstep/drivers'
 
 /** The result of one statement. */
 export interface SqlResult {
-  /** The rows of a `select`, or those of a `returning` clause. */
+  /** The rows of a `select` or a procedure, or those of a `returning` clause. */
   readonly rows: readonly Row[]
   /** How many rows an `insert`, `update` or `delete` has affected. */
   readonly rowCount: number
+  /**
+   * In MySQL and MariaDB, the `auto_increment` key of the first row that the statement has inserted, as a decimal
+   * string. Missing if there is none. Other databases have `returning`.
+   */
+  readonly insertId?: string
 }
 
 /** A connection that belongs to one session until `release`. */
@@ -72,8 +77,8 @@ export function sourceOf(driver: SqlDriver, wait: WaitOptions): DataSource {
         : driver.connect())
       return {
         async execute(sql, values) {
-          const { rows, changed } = await connection.execute(sql, values)
-          return { rows, rowCount: changed }
+          const { rows, changed, insertId } = await connection.execute(sql, values)
+          return { rows, rowCount: changed, ...(Number(insertId) > 0 && { insertId }) }
         },
         release: (isBroken) => connection.release(isBroken),
       }

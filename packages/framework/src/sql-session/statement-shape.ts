@@ -1,6 +1,6 @@
 import type { SqlDialect } from '@lockstep/drivers'
+import { codeOf } from '@lockstep/drivers/internal'
 import type { MappedStatement } from './mapped-statement.ts'
-import { codeOf } from './sql-code.ts'
 import { SqlSessionError } from './sql-session-error.ts'
 
 /** The properties of a statement that follow from its SQL. */

@@ -92,6 +92,21 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
   describe('by its earlier adapter', () => {
     sourceCases(() => mysqlSource(source), 'blob', !usesMysql)
   })
+
+  test('each insert gets its own key, and a call gets the rows of its procedure', async () => {
+    const sql = new SqlSessionTemplate(
+      new SqlSessionFactory({ environment: 'test', dataSource: source }),
+    )
+    await source.query(`create table orders (id bigint auto_increment primary key, item int)
+      auto_increment = 9007199254740993`)
+    await source.query('create procedure listed() select id from orders order by item')
+    const orders = new Namespace('orders')
+    const insert = orders.update('insert', 'insert into orders (item) values (#{item})')
+    const results = await Promise.all([1, 2, 3, 4].map((item) => sql.update(insert, { item })))
+    expect(await sql.selectList(orders.select('listed', 'call listed()'), undefined)).toEqual(
+      results.map(({ insertId }) => ({ id: insertId })),
+    )
+  })
 })
 
 test.skipIf(!hasServer('redis'))(

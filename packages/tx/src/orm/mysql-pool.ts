@@ -21,6 +21,7 @@ type Options = Readonly<Record<string, unknown>>
 /** The subset of a `mysql2` callback or promise pool that this file uses. */
 interface RealPool extends Record<Method, Send> {
   readonly config?: { readonly connectionConfig?: { readonly timezone?: string } }
+  escapeId(name: string): string
   getConnection(callback?: (error: unknown, connection: Record<Method, Send>) => void): unknown
 }
 
@@ -107,7 +108,9 @@ function withPromises(pool: RealPool, resolver: BranchResolver): object {
     getConnection: async (): Promise<unknown> => {
       const branchConnection = resolver.currentConnection()
       if (branchConnection === undefined) return await pool.getConnection()
-      return connectionOn((...sent) => branchConnection.run(...sent), {}).promise()
+      const connection = connectionOn((...sent) => branchConnection.run(...sent), {}).promise()
+      // By this method a driver knows `mysql2`, which it must ask not to round big integers.
+      return { ...connection, escapeId: (name: string) => pool.escapeId(name) }
     },
     end: () => Promise.resolve(),
   }

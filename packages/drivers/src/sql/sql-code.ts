@@ -1,4 +1,4 @@
-import type { SqlDialect } from '@lockstep/drivers'
+import type { SqlDialect } from './port.ts'
 
 const blockComment = String.raw`/\*[^]*?\*/`
 const lineComment = String.raw`--[^\n]*`

@@ -1,0 +1,122 @@
+import type { Pool } from 'mysql2/promise'
+import { beforeAll, expect, test } from 'vitest'
+import { type SqlDriver, sqlDriver, type SqlValue } from '../../src/index.ts'
+
+/** Two neighbours that are the same double. */
+const id = 2137116354182909953n
+const next = id + 1n
+
+/** What `execute` promises in MySQL and MariaDB. The pool has one connection, which autocommits. */
+export function executeCases(poolOf: () => Pool): void {
+  let driver: SqlDriver
+  beforeAll(async () => {
+    driver = sqlDriver(poolOf())
+    await driver.execute(
+      'create table exact (id bigint primary key, money decimal(40, 10), `code` varchar(30))',
+    )
+    await driver.execute(`insert into exact values (${id}, ${id}, '${id}'),
+      (${next}, ${next}, '${next}'), (7, 99.9999999999, '007')`)
+  })
+  const rowsOf = async (sql: string, values?: readonly SqlValue[]) =>
+    (await driver.execute(sql, values)).rows
+
+  test.for([
+    'money - ?',
+    '? + money',
+    'id * ?',
+    'id % ?',
+    'money / ?',
+    'money - (?)',
+    'money - coalesce(?, 0)',
+    'ifnull(money, ?) + 1',
+    'money + if(id > 0, ?, 0)',
+    'money + case when id > 0 then ? else 0 end',
+    'money - (select ?)',
+    'money - abs(?)',
+    'greatest(money, ?)',
+    'greatest(money, coalesce(?, 0))',
+    "money /* ? */ - ? + length('?')",
+  ])('%s is as exact as with a literal', async (expression) => {
+    const select = (text: string): string =>
+      `select cast(${text} as decimal(50, 10)) as value from exact where id = ${id}`
+    for (const value of [3, 3n, '3', 0.1, '0.1', 1e-7, '-2.5']) {
+      const literal = value === 1e-7 ? '0.0000001' : `(${value})`
+      const expected = await rowsOf(select(expression.replace(/\?(?! \*\/|')/, literal)))
+      expect(await rowsOf(select(expression), [value]), typeof value + value).toEqual(expected)
+    }
+  })
+
+  test.for(['id', 'money', 'exact.`code`'])(
+    'a Snowflake ID finds its own row by %s',
+    async (column) => {
+      for (const [own, other] of [
+        [id, next + 1n],
+        [String(id), String(next + 1n)],
+      ] as const) {
+        const idsWhere = async (condition: string, ...values: readonly SqlValue[]) =>
+          (
+            await rowsOf(`select id from exact where id > 7 and ${column} ${condition}`, values)
+          ).map((row) => row['id'])
+        expect(await idsWhere('= ?', own)).toEqual([`${id}`])
+        expect(await idsWhere('in (?, ?)', own, other)).toEqual([`${id}`])
+        expect(await idsWhere('not in (?, ?)', own, other)).toEqual([`${next}`])
+        expect(await idsWhere('between ? and ? order by id', own, own)).toEqual([`${id}`])
+        expect(await idsWhere('not between ? and ?', own, own)).toEqual([`${next}`])
+      }
+    },
+  )
+
+  test('a number is compared exactly, and digits in a text stay a text', async () => {
+    const above = 'select id from exact where id = 7 and money + 0.00000000009999999 >= ?'
+    expect(await rowsOf(above, [100])).toEqual([])
+    expect(await rowsOf('select id from exact where `code` = ?', ['7'])).toEqual([])
+    const texts =
+      'select concat(?, ?) as joined, coalesce(null, ?) as kept, ? as plain, 1 + ? as sum'
+    expect(await rowsOf(texts, ['007', '1.50', '1.50', 1.5, 2])).toEqual([
+      { joined: '0071.50', kept: '1.50', plain: 1.5, sum: 3 },
+    ])
+  })
+
+  test('a value is exact also after a number has been in its place', async () => {
+    await driver.execute('create table stored_as (id bigint, money decimal(40, 10))')
+    const exact = { id: `${id}`, money: '123456789.0123456789' }
+    for (const values of [[1, 0.5], [id, exact.money], Object.values(exact)])
+      await driver.execute('insert into stored_as values (?, ?)', values)
+    expect(await rowsOf('select * from stored_as where id > 1')).toEqual([exact, exact])
+  })
+
+  test('a limit takes a number', async () => {
+    for (const limit of ['limit ? offset ?', 'limit ?, ?'])
+      expect(await rowsOf(`select id from exact order by id ${limit}`, [1, 1])).toEqual([
+        { id: `${id}` },
+      ])
+  })
+
+  test('an insert ID is exact up to 2^64', async () => {
+    await driver.execute('create table keyed (id bigint unsigned auto_increment primary key)')
+    for (const key of [id, 2n ** 64n - 616n])
+      expect((await driver.execute('insert into keyed values (?)', [key])).insertId).toBe(`${key}`)
+  })
+
+  test('a procedure returns the rows of all its selects', async () => {
+    await driver.execute('create procedure twice(n int) begin select n; select n + 1 as m; end')
+    expect(await rowsOf('call twice(?)', [1])).toEqual([{ n: 1 }, { m: 2 }])
+    expect((await driver.query('call twice(1)')).rows).toEqual([{ n: '1' }, { m: '2' }])
+  })
+
+  test('lists of many lengths leave few prepared statements, and a frequent one stays', async () => {
+    const countOf = async (name: string): Promise<number> =>
+      Number((await driver.query(`show session status like '${name}'`)).rows[0]?.['Value'])
+    // MySQL also counts it when it prepares a statement again for values of another type.
+    const preparedSoFar = async (): Promise<number> =>
+      (await countOf('Com_stmt_prepare')) - (await countOf('Com_stmt_reprepare'))
+    const before = await preparedSoFar()
+    for (let length = 1; length <= 200; length++) {
+      await rowsOf(`select 1 in (${Array(length).fill('?')})`, Array(length).fill('a'))
+      await rowsOf('select ?', ['frequent'])
+    }
+    const prepared = await preparedSoFar()
+    expect(prepared - before).toBe(201)
+    expect(prepared - (await countOf('Com_stmt_close'))).toBeLessThanOrEqual(64)
+  })
+}
