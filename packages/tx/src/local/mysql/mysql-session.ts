@@ -1,5 +1,5 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
-import { sqlOf, withQueryForms } from '@lockstep/drivers/internal'
+import { notePrepared, sqlOf, withQueryForms } from '@lockstep/drivers/internal'
 import type { LocalUse } from '../port.ts'
 import type { StatementGuard } from '../statement-guard.ts'
 import type { EarlyEndCheck } from './early-end-check.ts'
@@ -54,6 +54,7 @@ export function guardedSession<Connection extends MysqlConnection>(
     return guard.run(async () => {
       await earlyEndCheck?.beforeStatement(sqlOf([sql]))
       await locks?.beforeStatement()
+      if (method === 'execute') notePrepared(connection, sql)
       const result = await connection[method](sql, values)
       earlyEndCheck?.afterStatement(result[0])
       return result
