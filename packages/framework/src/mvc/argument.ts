@@ -21,7 +21,10 @@ export type ValuesOf<A extends readonly Argument<unknown>[]> = {
   readonly [K in keyof A]: A[K] extends Argument<infer T> ? T : never
 }
 
-/** Converts a string. It throws or returns `NaN` if it cannot. `Number` and `Boolean` are strict. */
+/**
+ * Converts a string. It throws or returns `NaN` if it cannot. `Number` and `Boolean` are strict, and
+ * `Number` refuses an integer that it would round. Read a Snowflake ID with `BigInt` or `String`.
+ */
 export type Read<T> = (text: string) => T
 
 /** A path variable. */
@@ -82,7 +85,7 @@ interface Issue {
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined
 }
 
-/** The body, validated by a schema. */
+/** The body, validated by a schema. In JSON, an integer that a number would round is a bigint. */
 export function requestBody<T>(schema: StandardSchema<T>): Argument<T> {
   return new Argument(async (exchange) => validated(schema, await exchange.readBody()))
 }
@@ -122,7 +125,7 @@ function valueOf(
     throw new ResponseStatusError(400, `${label} is malformed`, { cause })
   }
   if (Number.isNaN(value))
-    throw new ResponseStatusError(400, `${label} must be ${expectedBy(read)}`)
+    throw new ResponseStatusError(400, `${label} must be ${expectedBy(read, text)}`)
   return value
 }
 

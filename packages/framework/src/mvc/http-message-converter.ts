@@ -1,5 +1,6 @@
 import { negotiate } from '@lockstep/patterns/behavioral/content-negotiation'
 import { Token } from '../ioc/index.ts'
+import { jsonOf, parseJson } from './json.ts'
 import { type AnswerBody, isStreamed, type WebAnswer } from './web-answer.ts'
 import { ResponseStatusError } from './response-status-error.ts'
 
@@ -17,18 +18,6 @@ export interface HttpMessageConverter {
 export const HttpMessageConverter: Token<HttpMessageConverter> = new Token('HttpMessageConverter')
 
 const isBinary = (value: unknown): boolean => value instanceof Uint8Array || isStreamed(value)
-
-/** A bigint becomes its decimal string, because most JSON parsers would round such a number. */
-function jsonOf(value: unknown): string {
-  try {
-    return JSON.stringify(value) ?? 'null'
-  } catch {
-    // A replacer makes every value slower, so only this second attempt has one.
-    return JSON.stringify(value, (_, part: unknown) =>
-      typeof part === 'bigint' ? String(part) : part,
-    )
-  }
-}
 
 /** Real clients write `q=.2`, and name UTF-8 for types that have no charset. RFC 9110 allows neither. */
 function normalizeAccept(accept: string): string {
@@ -74,7 +63,7 @@ export const defaultConverters: readonly HttpMessageConverter[] = [
     mediaType: 'application/json',
     canWrite: (value) => !isBinary(value),
     write: jsonOf,
-    read: (text) => JSON.parse(text) as unknown,
+    read: parseJson,
   },
 ]
 

@@ -21,7 +21,13 @@ test.for([
   ['', String, ''],
   ['never', Boolean, 'invalid-property'],
   ['0x10', Number, 'invalid-property'],
-])('the property %j is read by %o as %j', async ([value, read, expected]) => {
+  ['9007199254740991', Number, Number.MAX_SAFE_INTEGER],
+  ['-9007199254740993', Number, 'invalid-property'],
+  [2n ** 60n, Number, 'invalid-property'],
+  ['1e21', Number, 1e21],
+  ['9007199254740993', BigInt, 9007199254740993n],
+  ['', BigInt, 'fallback'],
+])('the property %o is read by %o as %o', async ([value, read, expected]) => {
   const Box = new Token('Box')
   const beans = [beanMethod(Box, [ioc.property('IT', read, 'fallback')], (it) => [it])]
   const found = await started({ properties: [{ IT: value }], beans }).then(

@@ -83,6 +83,10 @@ describe('a request', () => {
     ['force=maybe', { status: 400, detail: "the parameter 'force' must be true or false" }],
     ['size=0x10', { status: 400, detail: "the parameter 'size' must be a number" }],
     ['size=Infinity', { status: 400, detail: "the parameter 'size' must be a number" }],
+    [
+      'size=2137116354182909953',
+      { status: 400, detail: "the parameter 'size' must be a number below 2^53" },
+    ],
   ] as const)('with the query %s is read strictly', async ([query, expected]) => {
     const parameters = [
       mvc.requestParam('force', Boolean, true),
@@ -97,6 +101,7 @@ describe('a request', () => {
 
   test.for([
     ['application/merge-patch+json', '{"a":1}', { body: { a: 1 } }],
+    ['application/json', '[2137116354182909953]', { body: ['2137116354182909953'] }],
     ['text/plain; charset=gbk', Buffer.from([0xb2, 0xe8]), { body: '茶' }],
     ['text/plain; charset=moon', 'tea', { status: 415 }],
   ])('with a body of %s can be read twice', async ([type, body, expected]) => {

@@ -75,7 +75,7 @@ export function property<T>(
     if (!Number.isNaN(found)) return found as T
     throw new BeanError([name], {
       code: 'invalid-property',
-      problem: `${JSON.stringify(value)} is not ${expectedBy(read)}`,
+      problem: `${JSON.stringify(typeof value === 'bigint' ? String(value) : value)} is not ${expectedBy(read, value)}`,
       remedy: 'fix the property',
     })
   })
