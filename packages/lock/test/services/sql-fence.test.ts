@@ -73,6 +73,56 @@ for (const kind of ['postgres', 'mariadb'] as const) {
       await early.query('rollback')
     })
 
+    const beginWithSnapshot = async ({ database }: Connection): Promise<void> => {
+      await database.query(kind === 'postgres' ? 'begin isolation level repeatable read' : 'begin')
+      await database.query('select count(*) from lock_fences')
+    }
+    const commitWith = async (resource: string, token: number): Promise<void> => {
+      await other.database.query('begin')
+      await passSqlFence(other.database, { resource, token }).catch(() => undefined)
+      await other.database.query('commit')
+    }
+
+    test.for([
+      { last: 'the first holder', before: [], after: 1 },
+      { last: 'a new holder', before: [1], after: 2 },
+      { last: "a holder's second transaction", before: [2], after: 2 },
+      { last: 'another transaction of this holder', before: [3], after: 3 },
+      { last: 'a holder that was told it is stale', before: [2], after: 1 },
+    ])('a snapshot from before the commit of $last is refused', async ({ last, before, after }) => {
+      const lock = { resource: last, token: 3 }
+      for (const token of before) await commitWith(last, token)
+      await beginWithSnapshot(one)
+      await commitWith(last, after)
+      await expect(passSqlFence(one.session, lock)).rejects.toMatchObject({ kind: 'conflict' })
+      await expect(passSqlFence(one.session, lock)).rejects.toMatchObject({ name: 'LockError' })
+      await one.database.query('rollback')
+      await beginWithSnapshot(one)
+      await commitWith('another resource', 1)
+      await passSqlFence(one.session, lock)
+      await passSqlFence(one.session, lock)
+      await one.database.query('commit')
+    })
+
+    test('a snapshot from before the commit of an earlier release is refused', async () => {
+      const lock = { resource: 'released', token: 3 }
+      await other.database.query("insert into lock_fences values ('released', 1)")
+      await beginWithSnapshot(one)
+      await other.database.query("update lock_fences set token = 2 where resource = 'released'")
+      await expect(passSqlFence(one.database, lock)).rejects.toMatchObject({ kind: 'conflict' })
+      await one.database.query('rollback')
+    })
+
+    test('a stale holder has the lock of the row', async () => {
+      await commitWith('kept', 2)
+      await one.database.query('begin')
+      const stale = passSqlFence(one.database, { resource: 'kept', token: 1 })
+      await expect(stale).rejects.toMatchObject({ code: 'lost' })
+      const probe = "select 1 from lock_fences where resource = 'kept' for update nowait"
+      await expect(other.database.query(probe)).rejects.toThrow(/lock/i)
+      await one.database.query('rollback')
+    })
+
     test('a bare session sees the same fences as its client', async () => {
       const resource = "it's \\ 锁"
       await one.database.query('begin')
@@ -83,11 +133,12 @@ for (const kind of ['postgres', 'mariadb'] as const) {
     })
 
     test('needs a transaction', async () => {
-      const alone = passSqlFence(one.database, { resource: 'alone', token: 1 })
-      await expect(alone).rejects.toMatchObject({
-        code: 'unavailable',
-        message: expect.stringMatching(/needs a transaction/),
-      })
+      for (const target of [one.database, one.session]) {
+        await expect(passSqlFence(target, { resource: 'alone', token: 1 })).rejects.toMatchObject({
+          code: 'unavailable',
+          message: expect.stringMatching(/needs a transaction/),
+        })
+      }
     })
 
     test('holders that come at the same time overwrite nothing', async () => {

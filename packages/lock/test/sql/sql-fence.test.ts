@@ -1,7 +1,10 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { sqlDriver } from '@lockstep/drivers'
-import { afterAll, describe, expect, test } from 'vitest'
-import { passSqlFence } from '../../src/sql/sql-fence.ts'
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
+import { createSqlFence, passSqlFence } from '../../src/sql/sql-fence.ts'
 import { fencesHold } from './fence-suite.ts'
 
 describe('fences in SQLite', () => {
@@ -13,6 +16,19 @@ describe('fences in SQLite', () => {
     const connection = await sqlDriver(client).connect()
     await passSqlFence(client, { resource: 'inside', token: 1 })
     connection.release()
+  })
+
+  test('refuse a snapshot of WAL from before the last commit', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'lockstep-fence-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    using late = new DatabaseSync(join(folder, 'shop.db'))
+    using early = new DatabaseSync(join(folder, 'shop.db'))
+    late.exec('pragma journal_mode = wal')
+    await createSqlFence(late)
+    late.exec('begin; select * from lock_fences')
+    await passSqlFence(early, { resource: 'tea', token: 1 })
+    const passing = passSqlFence(late, { resource: 'tea', token: 2 })
+    await expect(passing).rejects.toMatchObject({ kind: 'conflict' })
   })
 
   test('refuse a session that does not show its database', async () => {

@@ -2,7 +2,12 @@
 import { DatabaseSync } from 'node:sqlite'
 import { PGlite } from '@electric-sql/pglite'
 import { type SqlClient, sqlDriver } from '@lockstep/drivers'
-import { Namespace, SqlSessionFactory, SqlSessionTemplate } from '@lockstep/framework/sql-session'
+import {
+  memoryCache,
+  Namespace,
+  SqlSessionFactory,
+  SqlSessionTemplate,
+} from '@lockstep/framework/sql-session'
 import { createSqlFence, passSqlFence, type TransactionSession } from '@lockstep/lock'
 import { hasServer, usesMysql } from '@lockstep/servers'
 import type { Pool as MysqlPool } from 'mysql2/promise'
@@ -97,6 +102,28 @@ function fitsEverySession(create: () => Promise<Database>, modes: readonly ('xa'
     await expect(apart).rejects.toThrow(/independently of the global transaction/)
   })
 
+  test('a session reads no row that was cached before the fence', async () => {
+    const driver = sqlDriver(database.pool)
+    await driver.query('create table stock (amount int)')
+    await driver.query('insert into stock values (1)')
+    const read = new Namespace('stock', { cache: memoryCache() }).select(
+      'read',
+      'select * from stock',
+    )
+    const sql = templateOn(database.pool)
+    await sql.selectOne(read, undefined)
+    await driver.query('update stock set amount = 0')
+    await sql.transactions.run(async () => {
+      expect(await sql.selectOne(read, undefined)).toEqual({ amount: 1 })
+      await passSqlFence(sql, { resource: 'cached', token: 1 })
+      const fresh = await sql.selectOne(read, undefined)
+      expect(fresh).toEqual({ amount: 0 })
+      await passSqlFence(sql, { resource: 'cached', token: 1 })
+      // The first-level cache would return the same object.
+      expect(await sql.selectOne(read, undefined)).not.toBe(fresh)
+    })
+  })
+
   test('an action of TCC', async () => {
     const { ormPool, fences } = database
     let action: (session: TransactionSession) => Promise<void>
@@ -185,6 +212,21 @@ describe.skipIf(!hasServer('mariadb'))('the fence in MariaDB or MySQL', () => {
     },
     usesMysql ? ['xa'] : ['xa', 'at'],
   )
+
+  test('an XA branch that has read before the last commit is refused', async () => {
+    const pool = await create('snapshots')
+    await createSqlFence(pool)
+    await using coordinator = await open(new MysqlResource(pool))
+    const selling = coordinator.run(async (late) => {
+      const session = await late.on('db')
+      await session.query('select count(*) from lock_fences')
+      await coordinator.run(async (early) =>
+        passSqlFence(await early.on('db'), { resource: 'tea', token: 1 }),
+      )
+      await passSqlFence(session, { resource: 'tea', token: 2 })
+    })
+    await expect(selling).rejects.toMatchObject({ name: 'LockError', kind: 'conflict' })
+  })
 
   test.skipIf(usesMysql)('a stale holder has the global lock of the fence in AT', async () => {
     const pool = await create('stale')
