@@ -8,6 +8,8 @@ export type DriverErrorCode =
   | 'unsupported-server'
   /** The server refuses the credentials, or is not trusted. The same request will fail again. */
   | 'refused'
+  /** A table or another object is missing, and the role may not create it. */
+  | 'missing-privilege'
   /** The wait for the only connection timed out. */
   | 'timeout'
 
@@ -15,6 +17,7 @@ const kinds: Readonly<Record<DriverErrorCode, ErrorKind>> = {
   'unsupported-client': 'invalid',
   'unsupported-server': 'invalid',
   refused: 'invalid',
+  'missing-privilege': 'invalid',
   timeout: 'timeout',
 }
 
@@ -22,7 +25,7 @@ const kinds: Readonly<Record<DriverErrorCode, ErrorKind>> = {
 export class DriverError extends LockstepError<DriverErrorCode> {
   override readonly name = 'DriverError'
 
-  constructor(code: DriverErrorCode, message: string) {
-    super(code, message, { kind: kinds[code] })
+  constructor(code: DriverErrorCode, message: string, options?: ErrorOptions) {
+    super(code, message, { kind: kinds[code], cause: options?.cause })
   }
 }

@@ -1,4 +1,5 @@
 /** Exports for Lockstep's own packages. They may change in any release. */
+export { isRedisDenial } from './redis/denial.ts'
 export { RedisCheck } from './redis/redis-check.ts'
 export {
   evictionRisk,
@@ -17,7 +18,7 @@ export { backendOf, handshakeIdOf, hasPooler, isProxied, sharesBackends } from '
 export { forcedFlush, unflushedSequence } from './sql/postgres-flush.ts'
 export { afterPin } from './sql/postgres-pin.ts'
 export { inQueryForm, sqlOf, withQueryForms } from './sql/query-forms.ts'
-export { withReserve } from './sql/reserve.ts'
+export { twinOf, withCallerReserve, withReserve } from './sql/reserve.ts'
 export { isClientProxy, unwrappedDriver, markAsProxyOf } from './sql/client-proxy.ts'
 export { codeOf } from './sql/sql-code.ts'
 export { tableRisks } from './sql/table-risks.ts'

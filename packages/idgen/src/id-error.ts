@@ -1,3 +1,4 @@
+import { isPermissionDenied, isRedisDenial } from '@lockstep/drivers/internal'
 import { type ErrorKind, LockstepError, messageOf } from '@lockstep/process/async'
 
 /** Why a generator failed to issue an id. */
@@ -69,9 +70,19 @@ export class IdError extends LockstepError<IdErrorCode> {
 /** Wraps a failure of a store or its driver. `problem` says what failed. */
 export function storeFailure(problem: string, cause: unknown): IdError {
   if (cause instanceof IdError) return cause
-  const isSetup = cause instanceof LockstepError && cause.code.startsWith('unsupported-')
   const text = `${problem}: ${messageOf(cause)}`
+  const remedy = remedyFor(cause)
+  if (remedy !== undefined) return new IdError('invalid-option', `${text}: ${remedy}`, { cause })
+  const isSetup =
+    cause instanceof LockstepError && /^unsupported-|^missing-privilege$/.test(cause.code)
   return new IdError(isSetup ? 'invalid-option' : 'unavailable', text, { cause })
+}
+
+/** The remedy if a server has refused its user a request, which no retry changes. */
+function remedyFor(error: unknown): string | undefined {
+  if (isPermissionDenied(error)) return 'grant the role that right'
+  if (!isRedisDenial(error)) return undefined
+  return 'allow the Redis user scripts, TIME and its keys, and also INFO, by which a store notices a restart'
 }
 
 /** The error of a generator that was closed. */

@@ -3,7 +3,8 @@ import { DriverError } from '../driver-error.ts'
 import type { ServerRisk } from '../server-risks.ts'
 import type { Probe, SqlAdapter } from './adapter.ts'
 import { perStatementRunner, onConnection, SingleConnection } from './connections.ts'
-import { type SqlFailure, sqlFailureOf } from './failures.ts'
+import { requireExisting } from './existing-objects.ts'
+import { isPermissionDenied, type SqlFailure, sqlFailureOf } from './failures.ts'
 import type {
   SqlConnection,
   SqlDefaults,
@@ -243,12 +244,21 @@ function inTransactionError(): DriverError {
 /**
  * `if not exists` does not see an object that another process is creating. The loser fails once the winner
  * has committed, so its next attempt finds the object.
+ *
+ * The server checks the privilege first, so it refuses a restricted role even if there is nothing to create.
  */
 export async function createAll(
-  runner: Pick<SqlRunner, 'query'>,
+  runner: Pick<SqlRunner, 'dialect' | 'query'>,
   statements: readonly string[],
 ): Promise<void> {
-  for (const sql of statements) await retryOn('duplicate', duplicatesMax, () => runner.query(sql))
+  for (const sql of statements) {
+    try {
+      await retryOn('duplicate', duplicatesMax, () => runner.query(sql))
+    } catch (error) {
+      if (!isPermissionDenied(error)) throw error
+      await requireExisting(runner, sql, error)
+    }
+  }
 }
 
 async function retryOn<Result>(

@@ -71,5 +71,9 @@ export function sqlFailureOf(error: unknown): SqlFailure | undefined {
 /** Whether PostgreSQL or MySQL refused a statement for a missing privilege on a table or schema. */
 export function isPermissionDenied(error: unknown): boolean {
   const code: unknown = Reflect.get(Object(error), 'code')
-  return code === '42501' || code === 'ER_TABLEACCESS_DENIED_ERROR'
+  return (
+    code === '42501' ||
+    code === 'ER_TABLEACCESS_DENIED_ERROR' ||
+    code === 'ER_DBACCESS_DENIED_ERROR'
+  )
 }

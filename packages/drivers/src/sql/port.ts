@@ -39,7 +39,11 @@ export interface SqlRunner extends SqlStatements {
    * The statement must cast times, arrays and numbers above 2^53 to text itself.
    */
   query(sql: string, values?: readonly string[]): Promise<SqlResult<TextRow>>
-  /** Runs one of the application's statements. Rows follow the client's settings, but no integer is rounded. */
+  /**
+   * Runs one of the application's statements. Rows follow the client's settings, but no integer is rounded. In MySQL
+   * and MariaDB, a number, a bigint or a decimal string is as exact as its literal, and the rows of a procedure are
+   * those of all its selects.
+   */
   execute(sql: string, values?: readonly SqlValue[]): Promise<SqlResult>
 }
 
@@ -82,7 +86,12 @@ export interface SqlDriver<Client = unknown> extends SqlRunner {
    * @throws {DriverError} `timeout` if there is no signal, and others hold the only connection for 30 s.
    */
   connect(signal?: Signal): Promise<SqlConnection<Client>>
-  /** Runs `create … if not exists` statements in order. Several processes may do so concurrently. */
+  /**
+   * Runs `create … if not exists` statements in order. Several processes may do so concurrently. If all objects exist,
+   * the role needs no privilege to create them.
+   *
+   * @throws {DriverError} `missing-privilege`.
+   */
   create(...statements: readonly string[]): Promise<void>
   /** The server's product and version, queried once. `undefined` if the client has no adapter. */
   server(): Promise<SqlServer | undefined>

@@ -19,7 +19,7 @@ import { unwrappedDriver } from './client-proxy.ts'
 /** The members that the pools of `pg` and `mysql2` share. */
 interface LibraryPool {
   readonly constructor: new (options: object) => LibraryPool
-  listeners(event: string): readonly unknown[]
+  listeners(event: string): readonly ((connection: unknown) => void)[]
   on(event: string, listener: unknown): unknown
   end(done: () => void): unknown
 }
@@ -38,13 +38,44 @@ export function withReserve(client: SqlClient, queuedMs: Milliseconds = 250): Sq
   return known
 }
 
-function addReserve(driver: SqlDriver, queuedMs: Milliseconds): SqlDriver {
+/**
+ * Like `withReserve`, for a call that the application makes while its own transactions may hold the whole pool, such
+ * as the request for an ID. These calls have another reserve connection, so that a burst of them delays no decision.
+ */
+export function withCallerReserve(client: SqlClient): SqlDriver {
+  return withReserve(client, 100)
+}
+
+const twins = new WeakMap<SqlDriver, SqlDriver>()
+
+/**
+ * The driver of a second pool of `pg` with the same settings and size, for a caller that keeps connections while the
+ * application needs its own. The caller must close each one, because nobody ends that pool.
+ */
+export function twinOf(client: SqlClient): SqlDriver {
+  const driver = unwrappedDriver(client)
+  const pool = libraryPoolOf(driver)
+  // A `connect` that the application has put on its pool may set up each connection, and a twin would lack it.
+  if (pool === undefined || Object.hasOwn(pool, 'connect')) return driver
+  const size = driver.connectionsMax ?? 1
+  const twin = twins.get(driver) ?? sqlDriver(cloneOf(pool, true, size) as object as SqlClient)
+  twins.set(driver, twin)
+  return twin
+}
+
+function libraryPoolOf(driver: SqlDriver): LibraryPool | undefined {
   const common = CommonDriver.of(driver)
-  if (common?.isPool !== true) return driver
+  if (common?.isPool !== true) return undefined
   // The promise pool of `mysql2` wraps a callback pool.
   const pool: unknown = Reflect.get(common.applicationClient, 'pool') ?? common.applicationClient
-  if (!hasMethods(pool, 'listeners', 'end')) return driver
-  const reserve = new Reserve(pool as LibraryPool, driver.dialect === 'postgres')
+  return hasMethods(pool, 'listeners', 'end') ? (pool as LibraryPool) : undefined
+}
+
+function addReserve(driver: SqlDriver, queuedMs: Milliseconds): SqlDriver {
+  const common = CommonDriver.of(driver)
+  const pool = libraryPoolOf(driver)
+  if (common === undefined || pool === undefined) return driver
+  const reserve = new Reserve(pool, driver.dialect === 'postgres')
   return common.withConnect((signal) => firstOf(driver.connect(signal), reserve, queuedMs))
 }
 
@@ -84,7 +115,7 @@ class Reserve {
   }
 
   async connect(): Promise<SqlConnection> {
-    const open = (this.#open ??= { pool: this.#clonePool(), users: 0 })
+    const open = (this.#open ??= { pool: cloneOf(this.#pool, this.#isPostgres, 1), users: 0 })
     open.users++
     const releasePool = (): void => {
       if (--open.users > 0) return
@@ -102,32 +133,32 @@ class Reserve {
       throw error
     }
   }
+}
 
-  /** The application may set up each new connection in a listener, such as its `search_path` or role. */
-  #clonePool(): LibraryPool {
-    const { options, config } = this.#pool as {
-      readonly options?: Settings
-      readonly config?: Settings
-    }
-    // `pg` makes the password non-enumerable.
-    const clone = new this.#pool.constructor(
-      this.#isPostgres
-        ? { ...options, password: options?.['password'], max: 1, min: 0 }
-        : {
-            config: {
-              ...config,
-              connectionLimit: 1,
-              maxIdle: 1,
-              queueLimit: 0,
-              waitForConnections: true,
-            },
+/** The application may set up each new connection in a listener, such as its `search_path` or role. */
+function cloneOf(pool: LibraryPool, isPostgres: boolean, size: number): LibraryPool {
+  const { options, config } = pool as { readonly options?: Settings; readonly config?: Settings }
+  // `pg` makes the password non-enumerable.
+  const clone = new pool.constructor(
+    isPostgres
+      ? { ...options, password: options?.['password'], max: size, min: 0 }
+      : {
+          config: {
+            ...config,
+            connectionLimit: size,
+            maxIdle: size,
+            queueLimit: 0,
+            waitForConnections: true,
           },
-    )
-    const event = this.#isPostgres ? 'connect' : 'connection'
-    for (const listener of this.#pool.listeners(event)) clone.on(event, listener)
-    clone.on('error', () => undefined)
-    return clone
-  }
+        },
+  )
+  const event = isPostgres ? 'connect' : 'connection'
+  // The listeners are looked up each time, because the application may add one later.
+  clone.on(event, (connection: unknown) => {
+    for (const listener of pool.listeners(event)) listener.call(clone, connection)
+  })
+  clone.on('error', () => undefined)
+  return clone
 }
 
 type Settings = Readonly<Record<string, unknown>>

@@ -1,5 +1,5 @@
 import type { SqlDialect, SqlResult } from '@lockstep/drivers'
-import { DurableSql } from '@lockstep/drivers/internal'
+import type { DurableSql } from '@lockstep/drivers/internal'
 import { option } from '@lockstep/process/async'
 import { retryOnConflict } from '../contention.ts'
 import { IdError } from '../id-error.ts'
@@ -9,12 +9,12 @@ import { identifier } from '../sql/identifier.ts'
 import { checkedName } from '../sql/name.ts'
 import {
   crashSafe,
-  ensureTable,
   hasChanged,
   mysqlNameType,
   runStatement,
   type SqlStoreOptions,
   sqlStoreRules,
+  storeDatabase,
 } from '../sql/statement.ts'
 
 /** A counter's era (its generation number), and the highest id that earlier eras may have issued. */
@@ -100,14 +100,14 @@ export class SqlRedisFloor implements RedisFloor {
     },
   ) {
     checkIdOptions(options, { ...sqlStoreRules, table: option.text })
-    const { database, checksServer, table = defaultTable } = options
-    this.#database = new DurableSql(database, { checksServer, table })
+    const { table = defaultTable } = options
+    this.#database = storeDatabase(options, table)
     this.#statements = statements[this.#database.dialect](identifier(table))
   }
 
   /** Creates the table if it does not exist. */
   async create(): Promise<void> {
-    await ensureTable(this.#database, this.#statements.createTable).catch(fail)
+    await this.#database.create(this.#statements.createTable).catch(fail)
   }
 
   async begin(name: string): Promise<FloorEra> {

@@ -1,5 +1,5 @@
 import type { SqlDialect, SqlResult } from '@lockstep/drivers'
-import { DurableSql } from '@lockstep/drivers/internal'
+import type { DurableSql } from '@lockstep/drivers/internal'
 import { option } from '@lockstep/process/async'
 import { retryOnConflict } from '../contention.ts'
 import { idMax } from '../generator.ts'
@@ -11,11 +11,11 @@ import { identifier } from '../sql/identifier.ts'
 import { checkedName, hasAtMost } from '../sql/name.ts'
 import {
   crashSafe,
-  ensureTable,
   mysqlNameType,
   runStatement,
   type SqlStoreOptions,
   sqlStoreRules,
+  storeDatabase,
 } from '../sql/statement.ts'
 import type { Segment, SegmentStore } from './segment-store.ts'
 
@@ -123,8 +123,8 @@ export class SqlSegmentStore implements SegmentStore {
 
   constructor(options: SqlSegmentStoreOptions) {
     checkIdOptions(options, { ...sqlStoreRules, table: option.text })
-    const { database, checksServer, table = defaultTable } = options
-    this.#database = new DurableSql(database, { checksServer, table })
+    const { table = defaultTable } = options
+    this.#database = storeDatabase(options, table)
     this.#table = identifier(table)
     this.#statements = statements[this.#database.dialect](this.#table)
   }
@@ -153,7 +153,7 @@ export class SqlSegmentStore implements SegmentStore {
     }
     const { createTable, create } = this.#statements
     try {
-      await ensureTable(this.#database, createTable)
+      await this.#database.create(createTable)
       await runStatement(this.#database, create, [tag, String(step), description, String(start)])
     } catch (error) {
       throw sqlFailure(error, `tag '${tag}'`, 'the table could not be created')

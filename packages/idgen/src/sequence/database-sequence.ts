@@ -10,7 +10,7 @@
  * segments.
  */
 import type { SqlResult } from '@lockstep/drivers'
-import { DurableSql } from '@lockstep/drivers/internal'
+import type { DurableSql } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { batchFromStore, type IdGenerator, idMax, type NextOptions } from '../generator.ts'
@@ -22,7 +22,12 @@ import { checkExact, checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
 import { checkedName } from '../sql/name.ts'
-import { ensureTable, runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
+import {
+  runStatement,
+  type SqlStoreOptions,
+  sqlStoreRules,
+  storeDatabase,
+} from '../sql/statement.ts'
 import { type SequenceStatements, sequenceStatements } from './statements.ts'
 
 const defaultTable = 'lockstep_sequences'
@@ -70,15 +75,8 @@ export class DatabaseSequence implements IdGenerator<bigint> {
       clock: option.having('elapsed'),
       observer: option.any,
     })
-    const {
-      database,
-      checksServer,
-      name,
-      table = defaultTable,
-      clock = systemClock,
-      observer,
-    } = options
-    this.#database = new DurableSql(database, { checksServer, table })
+    const { name, table = defaultTable, clock = systemClock, observer } = options
+    this.#database = storeDatabase(options, table)
     this.#name = checkedName('a sequence', name)
     this.#table = identifier(table)
     this.#statements = sequenceStatements[this.#database.dialect](this.#table)
@@ -98,7 +96,7 @@ export class DatabaseSequence implements IdGenerator<bigint> {
       throw new IdError('invalid-option', `${text}: 0 <= start <= highest, 1 <= step <= ${stepMax}`)
     }
     try {
-      await ensureTable(this.#database, this.#statements.createTable)
+      await this.#database.create(this.#statements.createTable)
       await runStatement(
         this.#database,
         this.#statements.create,

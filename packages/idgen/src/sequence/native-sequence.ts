@@ -1,4 +1,4 @@
-import { DurableSql } from '@lockstep/drivers/internal'
+import type { DurableSql } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { batchFromStore, type IdGenerator, type NextOptions } from '../generator.ts'
@@ -13,6 +13,7 @@ import {
   runStatement,
   type SqlStoreOptions,
   sqlStoreRules,
+  storeDatabase,
 } from '../sql/statement.ts'
 
 /** Options of `NativeSequence`. The database must be PostgreSQL or PGlite. */
@@ -76,8 +77,8 @@ export class NativeSequence implements IdGenerator<bigint> {
       clock: option.having('elapsed'),
       observer: option.any,
     })
-    const { database, checksServer, name, clock = systemClock, observer } = options
-    this.#database = new DurableSql(database, { checksServer, table: name })
+    const { name, clock = systemClock, observer } = options
+    this.#database = storeDatabase(options, name)
     const { dialect } = this.#database
     if (dialect !== 'postgres') {
       const text = `native sequences need PostgreSQL, not ${dialect}: use a DatabaseSequence`

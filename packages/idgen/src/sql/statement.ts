@@ -1,5 +1,5 @@
 import type { SqlClient, SqlResult, TextRow } from '@lockstep/drivers'
-import { type DurableSql, isPermissionDenied } from '@lockstep/drivers/internal'
+import { DurableSql, withCallerReserve } from '@lockstep/drivers/internal'
 import { type Milliseconds, systemClock } from '@lockstep/process'
 import { option, type OptionRules, withDeadline } from '@lockstep/process/async'
 import { storeDeadline } from '../deadline.ts'
@@ -25,6 +25,14 @@ export interface SqlStoreOptions {
 export const sqlStoreRules: OptionRules<SqlStoreOptions> = {
   database: option.required(option.any),
   checksServer: option.flag,
+}
+
+/** The database of a store. Its caller may be in a transaction, and others like it may hold the whole pool. */
+export function storeDatabase(
+  { database, checksServer }: SqlStoreOptions,
+  table: string,
+): DurableSql {
+  return new DurableSql(withCallerReserve(database), { checksServer, table })
 }
 
 /** Without a timeout, a row lock, an exhausted pool or a dead connection could block forever. */
@@ -63,18 +71,6 @@ export function runStatement(
 export function withStatementTimeout<Result>(pending: Promise<Result>): Promise<Result> {
   const deadline = storeDeadline(systemClock, statementMsMax, 'the database did not answer')
   return withDeadline(pending, deadline)
-}
-
-/** Creates a table if it is missing. Even `if not exists` fails for a role without the CREATE privilege. */
-export async function ensureTable(database: DurableSql, sql: string): Promise<void> {
-  try {
-    await database.create(sql)
-  } catch (error) {
-    if (!isPermissionDenied(error)) throw error
-    await runStatement(database, `select 1 from ${database.table} where 1 = 0`, []).catch(() => {
-      throw error
-    })
-  }
 }
 
 /** Whether a statement changed a row, by its `returning` clause or its row count. */

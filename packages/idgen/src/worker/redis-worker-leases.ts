@@ -218,7 +218,7 @@ export class RedisWorkerLeases implements WorkerLeases {
     try {
       return await this.#redis.eval(script, this.#keys, [String(leaseMs), ...values, ...last])
     } catch (error) {
-      throw storeFailure('Redis did not answer a request for worker ids', error)
+      throw storeFailure('Redis did not serve a request for worker ids', error)
     }
   }
 }

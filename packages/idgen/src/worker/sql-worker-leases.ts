@@ -1,5 +1,5 @@
 import type { SqlDialect, SqlResult } from '@lockstep/drivers'
-import { DurableSql } from '@lockstep/drivers/internal'
+import type { DurableSql } from '@lockstep/drivers/internal'
 import { type Milliseconds, type Randomness, systemRandomness } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { retryOnConflict } from '../contention.ts'
@@ -11,11 +11,11 @@ import { identifier } from '../sql/identifier.ts'
 import { layoutRows } from '../sql/layout-rows.ts'
 import {
   crashSafe,
-  ensureTable,
   hasChanged,
   runStatement,
   type SqlStoreOptions,
   sqlStoreRules,
+  storeDatabase,
 } from '../sql/statement.ts'
 import {
   holderName,
@@ -168,15 +168,8 @@ export class SqlWorkerLeases implements WorkerLeases {
       workerId: option.count({ min: 0, max: 2 ** 31 - 2 }),
       randomness: option.having('draw'),
     })
-    const {
-      database,
-      checksServer,
-      table = defaultTable,
-      workerId,
-      randomness = systemRandomness,
-      ...settings
-    } = options
-    this.#database = new DurableSql(database, { checksServer, table })
+    const { table = defaultTable, workerId, randomness = systemRandomness, ...settings } = options
+    this.#database = storeDatabase(options, table)
     this.#statements = statementsOf(fragments[this.#database.dialect], identifier(table))
     this.#fixedId = workerId
     this.#randomness = randomness
@@ -185,7 +178,7 @@ export class SqlWorkerLeases implements WorkerLeases {
 
   /** Creates the table if it does not exist. */
   async create(): Promise<void> {
-    await ensureTable(this.#database, this.#statements.createTable).catch(fail)
+    await this.#database.create(this.#statements.createTable).catch(fail)
   }
 
   async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {

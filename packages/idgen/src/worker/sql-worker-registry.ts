@@ -1,5 +1,5 @@
 import type { SqlDialect, SqlResult } from '@lockstep/drivers'
-import { DurableSql } from '@lockstep/drivers/internal'
+import type { DurableSql } from '@lockstep/drivers/internal'
 import { option } from '@lockstep/process/async'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { retryOnConflict } from '../contention.ts'
@@ -11,11 +11,11 @@ import { layoutRows } from '../sql/layout-rows.ts'
 import { checkedName } from '../sql/name.ts'
 import {
   crashSafe,
-  ensureTable,
   mysqlNameType,
   runStatement,
   type SqlStoreOptions,
   sqlStoreRules,
+  storeDatabase,
 } from '../sql/statement.ts'
 import { leaseSettingRules } from './lease-settings.ts'
 import type { WorkerRegistry } from './registered-worker.ts'
@@ -99,15 +99,15 @@ export class SqlWorkerRegistry implements WorkerRegistry {
       table: option.text,
       workers: leaseSettingRules.workers,
     })
-    const { database, checksServer, table = defaultTable, workers = 1024 } = options
-    this.#database = new DurableSql(database, { checksServer, table })
+    const { table = defaultTable, workers = 1024 } = options
+    this.#database = storeDatabase(options, table)
     this.#statements = statements[this.#database.dialect](identifier(table))
     this.#workers = workers
   }
 
   /** Creates the table if it does not exist. */
   async create(): Promise<void> {
-    await ensureTable(this.#database, this.#statements.createTable).catch(fail)
+    await this.#database.create(this.#statements.createTable).catch(fail)
   }
 
   async register(

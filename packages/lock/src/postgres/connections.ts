@@ -5,7 +5,7 @@ import {
   type SqlDriver,
   type SqlRunner,
 } from '@lockstep/drivers'
-import { handshakeIdOf, unwrappedDriver } from '@lockstep/drivers/internal'
+import { handshakeIdOf, twinOf, unwrappedDriver } from '@lockstep/drivers/internal'
 import { LockError } from '../core/lock-error.ts'
 
 /** The methods of a `Client` of `pg` that the locks use. */
@@ -44,13 +44,17 @@ export function newConnections(connect: () => PostgresConnection): OpenConnectio
   }
 }
 
-/** No connection returns to the pool, because its settings and its advisory locks would stay with it. */
+/**
+ * Connects through a twin of the pool. Holders could take all connections of the pool itself, and then wait for one to
+ * do their work. No connection is reused, because its settings and its advisory locks would stay with it.
+ */
 export function pooledConnections(database: SqlClient): OpenConnection {
-  const driver = unwrappedDriver(database)
-  if (driver.dialect !== 'postgres' || driver.connectionsMax === 1) {
+  const { dialect, connectionsMax } = unwrappedDriver(database)
+  if (dialect !== 'postgres' || connectionsMax === 1) {
     const text = 'each holder needs a connection of its own: give a Pool of pg, or connect'
     throw new LockError('invalid-option', text)
   }
+  const driver = twinOf(database)
   return (ended) => {
     const acquiring = driver.connect()
     return {

@@ -35,7 +35,10 @@ import { Tokens } from './tokens.ts'
 
 /** The connection options. Give either `database` or `connect`. */
 export interface PostgresLockStoreOptions {
-  /** A `Pool` of `pg`. Each holder and each waiter takes a connection out of it, and closes it at the end. */
+  /**
+   * A `Pool` of `pg`. Each holder and each waiter opens a connection with its settings, and closes it at the end. These
+   * leave the pool's own connections to the application, and are at most as many again.
+   */
   readonly database?: SqlClient
   /** Creates a new `Client` of `pg` that is not connected yet. */
   readonly connect?: () => PostgresConnection

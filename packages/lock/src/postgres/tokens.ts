@@ -2,11 +2,11 @@
 import type { SqlClient } from '@lockstep/drivers'
 import {
   forcedFlush,
-  unwrappedDriver,
   postgresRisks,
   reportRisks,
   tableRisks,
   unflushedSequence,
+  withCallerReserve,
 } from '@lockstep/drivers/internal'
 import { LockError } from '../core/lock-error.ts'
 import { type Backend, inBackend, inOwnBackend, micros } from './backend.ts'
@@ -18,7 +18,7 @@ import { type Backend, inBackend, inOwnBackend, micros } from './backend.ts'
  * @param database A `Pool` or a connected `Client` of `pg`.
  */
 export async function createPostgresLocks(database: SqlClient): Promise<void> {
-  const driver = unwrappedDriver(database)
+  const driver = withCallerReserve(database)
   // Where the sequence exists, this needs no privilege to create one.
   const { rows } = await driver.query(
     `select to_regclass('lock_tokens') is not null as "isThere", ${micros}::text as start`,

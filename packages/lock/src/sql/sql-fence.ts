@@ -1,5 +1,5 @@
 import { type SqlClient, type SqlDialect, sqlFailureOf, type SqlRunner } from '@lockstep/drivers'
-import { unwrappedDriver } from '@lockstep/drivers/internal'
+import { withCallerReserve } from '@lockstep/drivers/internal'
 import { LockstepError, messageOf } from '@lockstep/process/async'
 import { LockError, permanentFailure, storeFailure } from '../core/lock-error.ts'
 import type { Lock } from '../core/locks.ts'
@@ -53,7 +53,7 @@ const fences: Readonly<Record<SqlDialect, Fence>> = {
 
 /** Creates the table `lock_fences`, which keeps the highest token of each resource. */
 export async function createSqlFence(database: SqlClient): Promise<void> {
-  const driver = unwrappedDriver(database)
+  const driver = withCallerReserve(database)
   await driver.create(fences[driver.dialect].create).catch((error: unknown) => {
     throw storeFailure('the table of fences was not created', error)
   })

@@ -136,19 +136,25 @@ describe.skipIf(!hasServer('postgres'))('locks in PostgreSQL', () => {
     expect(lock.isHeld()).toBe(false)
   })
 
-  test('a pool lends a connection to each holder and waiter, and gets none of them back', async () => {
+  test('each holder and waiter gets a connection with the settings of the pool, and closes it', async () => {
     // With this parser, a false that is read as the client gives it would count as a grant.
     const types = { getTypeParser: () => String }
     const pool = new Pool({ connectionString: server.url, types })
+    let open = 0
+    pool.on('connect', (client) => {
+      open++
+      client.on('end', () => open--)
+    })
     onTestFinished(() => pool.end())
     await using locks = postgresLocks({ database: pool, answerMs: patience.timeout })
     const first = await locks.acquire('pooled')
+    expect([open, pool.totalCount]).toEqual([1, 0])
     expect(await locks.tryAcquire('pooled')).toBeUndefined()
     const second = locks.acquire('pooled', { waitMs: patience.timeout })
     await first.release()
     expect((await second).token).toBeGreaterThan(first.token)
     await (await second).release()
-    await expect.poll(() => pool.totalCount, patience).toBe(0)
+    await expect.poll(() => open, patience).toBe(0)
     expect(() => postgresLocks({ database: admin })).toThrow('give a Pool')
   })
 

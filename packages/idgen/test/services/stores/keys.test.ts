@@ -129,7 +129,7 @@ describe.skipIf(!hasServer('redis'))('Redis', () => {
     await expect(next()).rejects.toThrow('no-appendfsync-on-rewrite')
   })
 
-  test('a strict counter counts on a server that hides its settings, and warns once', async () => {
+  test('a strict counter counts on a server that hides its settings, and a store that needs them says so', async () => {
     const heard = warnings()
     const { server } = await started('redis')
     await ioredisAt(server).acl('SETUSER', 'default', '-info', '-config')
@@ -138,6 +138,16 @@ describe.skipIf(!hasServer('redis'))('Redis', () => {
     const counter = new RedisCounter({ ...strict, redis, key: 'orders' })
     expect([await counter.next(), await counter.next()]).toEqual([1n, 2n])
     expect(heard).toEqual([expect.stringMatching(/maxmemory-policy is not.*appendfsync is not/)])
+    // These two notice a restart by INFO, so they cannot work.
+    const refusal = {
+      kind: 'invalid',
+      message: expect.stringMatching(/allow the Redis user.*INFO/),
+    }
+    await expect(new RedisWorkerLeases({ redis }).lend()).rejects.toMatchObject(refusal)
+    const sequence = new RedisSequence({ redis, floor: await newFloor(), name: 'orders' })
+    await expect(sequence.next()).rejects.toMatchObject(refusal)
+    await redis.acl('SETUSER', 'default', 'resetkeys')
+    await expect(counter.next()).rejects.toMatchObject(refusal)
   })
 
   test('after a loss of data, a short lease waits for a long one, whose layout comes back', async () => {
