@@ -91,7 +91,7 @@ export class PostgresLog implements DecisionLog {
 
   /** Creates the tables if they do not exist. Call this before the first start. */
   static async create(pool: PostgresSource | PostgresClient): Promise<void> {
-    await statementsOn(pool).create(tables)
+    await withReserve(statementsOn(pool)).create(tables)
   }
 
   begin(): Promise<Remembered> {

@@ -11,7 +11,7 @@
  *
  * Left out: replay of code, queues with priorities, and schedules.
  */
-import { withReserve } from '@lockstep/drivers/internal'
+import { withCallerReserve, withReserve } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { guardedObserver, messageOf, option } from '@lockstep/process/async'
 import { Wakeup } from '@lockstep/process/internal'
@@ -89,7 +89,7 @@ export class SqlSagas {
     const plans = plansOf(options.sagas)
     const database = await openDatabase(options.database ?? `${options.name}.sagas.db`)
     try {
-      const sql = new Statements(database.driver, options.checksServer)
+      const sql = new Statements(withCallerReserve(database.driver), options.checksServer)
       await sql.create()
       const store = await storeIdOf(sql, options.clock ?? systemClock)
       const sagas = new SqlSagas(options, plans, database, sql, store)

@@ -1,5 +1,5 @@
 import { type SqlDriver, sqlFailureOf, type SqlResult, type TextRow } from '@lockstep/drivers'
-import { DurableSql } from '@lockstep/drivers/internal'
+import { DurableSql, isPermissionDenied } from '@lockstep/drivers/internal'
 import { withQueryTimeout } from '../local/query-timeout.ts'
 import { transactionsOf } from '../local/transactions-of.ts'
 import { asInvalidOption } from '../local/client-checks.ts'
@@ -40,7 +40,7 @@ export class Statements {
     try {
       return void (await this.run('select life from lockstep_saga_engine where 1 = 0'))
     } catch (error) {
-      if (sqlFailureOf(error) !== 'missing-table') throw error
+      if (sqlFailureOf(error) !== 'missing-table' && !isPermissionDenied(error)) throw error
     }
     const { name, text } = this.dialect
     const database = transactionsOf(this.#driver)

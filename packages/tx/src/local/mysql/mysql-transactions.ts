@@ -1,4 +1,5 @@
 import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
+import { withCallerReserve } from '@lockstep/drivers/internal'
 import { type Milliseconds, orAborted } from '@lockstep/process'
 import { withQueryTimeout } from '../query-timeout.ts'
 import { connectionTo, withBranchDeadline } from '../connection.ts'
@@ -47,7 +48,7 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
   }
 
   create(sql: string): Promise<void> {
-    return this.builtOn.create(sql)
+    return withCallerReserve(this.builtOn).create(sql)
   }
 
   transaction<Value>(

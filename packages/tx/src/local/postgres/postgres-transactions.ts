@@ -1,4 +1,5 @@
 import type { SqlDriver } from '@lockstep/drivers'
+import { withCallerReserve } from '@lockstep/drivers/internal'
 import { sqlOf } from '@lockstep/drivers/internal'
 import { type Milliseconds, orAborted } from '@lockstep/process'
 import { withBranchDeadline } from '../connection.ts'
@@ -28,7 +29,7 @@ export class PostgresTransactions<Connection extends PostgresConnection = Postgr
   }
 
   create(sql: string): Promise<void> {
-    return this.builtOn.create(sql)
+    return withCallerReserve(this.builtOn).create(sql)
   }
 
   transaction<Value>(
