@@ -85,7 +85,7 @@ interface Issue {
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined
 }
 
-/** The body, validated by a schema. In JSON, an integer that a number would round is a bigint. */
+/** The body, validated by a schema. In JSON, an integer that a number would round arrives as a string. */
 export function requestBody<T>(schema: StandardSchema<T>): Argument<T> {
   return new Argument(async (exchange) => validated(schema, await exchange.readBody()))
 }

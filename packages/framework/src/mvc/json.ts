@@ -15,25 +15,15 @@ export function jsonOf(value: unknown): string {
   }
 }
 
-/** An integer that a number would round, such as a Snowflake ID from a Java client, becomes a bigint. */
+/** An integer that a number would round, such as a Snowflake ID from a Java client, becomes its decimal string. */
 export function parseJson(text: string): unknown {
-  const rounded: unknown = JSON.parse(text)
-  if (!/\d{16}/.test(text)) return rounded
+  // The pattern takes linear time only in valid JSON, so this comes first.
+  const value: unknown = JSON.parse(text)
+  if (!/\d{16}/.test(text)) return value
   // Node 20 does not show a reviver the source of a number.
-  const quoted = text.replaceAll(literals, (one) => (isUnsafeInteger(one) ? `"${one}"` : one))
-  return quoted.length === text.length ? rounded : withBigInts(rounded, JSON.parse(quoted))
+  return JSON.parse(text.replaceAll(literals, (one) => (isUnsafeInteger(one) ? `"${one}"` : one)))
 }
 
 function isUnsafeInteger(literal: string): boolean {
-  return /^-?\d{16,308}$/.test(literal) && !Number.isSafeInteger(Number(literal))
-}
-
-/** Both values have the same shape, but `quoted` has strings in place of the rounded numbers. */
-function withBigInts(rounded: unknown, quoted: unknown): unknown {
-  if (typeof rounded === 'number' && typeof quoted === 'string') return BigInt(quoted)
-  if (typeof rounded !== 'object' || rounded === null) return rounded
-  const parts = Object.entries(rounded).map(
-    ([key, part]) => [key, withBigInts(part, Reflect.get(quoted as object, key))] as const,
-  )
-  return Array.isArray(rounded) ? parts.map(([, part]) => part) : Object.fromEntries(parts)
+  return /^-?\d+$/.test(literal) && !Number.isSafeInteger(Number(literal))
 }

@@ -16,7 +16,11 @@ function clients() {
 
 test('a context closes its clients once, after its beans, the last one first', async () => {
   const { log, pool, redis, locks, bean } = clients()
-  const context = new ApplicationContext({ imports: [{ closes: [pool] }], beans: [bean], closes: [redis, pool, locks] })
+  const context = new ApplicationContext({
+    imports: [{ closes: [pool] }],
+    beans: [bean],
+    closes: [redis, pool, locks],
+  })
   await context.refresh()
   await Promise.all([context.close(), context.close()])
   expect(log).toEqual(['bean', 'locks', 'redis', 'pool'])
@@ -25,7 +29,9 @@ test('a context closes its clients once, after its beans, the last one first', a
 test('a context that fails to start closes its clients', async () => {
   const { log, pool } = clients()
   const broken = beanMethod(new Token('Broken'), [], () => Promise.reject(new Error('no')))
-  await expect(new ApplicationContext({ beans: [broken], closes: [pool] }).refresh()).rejects.toThrow('no')
+  await expect(
+    new ApplicationContext({ beans: [broken], closes: [pool] }).refresh(),
+  ).rejects.toThrow('no')
   expect(log).toEqual(['pool'])
 })
 
@@ -33,8 +39,13 @@ test('a client that never closes is disconnected and reported, and the others ar
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const { log, pool } = clients()
-  const silent = { quit: () => new Promise(() => undefined), disconnect: () => log.push('disconnect') }
-  const closing = new ApplicationContext({ closes: [pool, silent] }).close().catch((error: unknown) => error)
+  const silent = {
+    quit: () => new Promise(() => undefined),
+    disconnect: () => log.push('disconnect'),
+  }
+  const closing = new ApplicationContext({ closes: [pool, silent] })
+    .close()
+    .catch((error: unknown) => error)
   await vi.advanceTimersByTimeAsync(60_000)
   expect(await closing).toEqual(coded('destruction-failed'))
   expect(log).toEqual(['disconnect', 'pool'])

@@ -21,7 +21,13 @@ const never = new Promise<never>(() => undefined)
 
 describe('the limits of transactional work', () => {
   test('work that reaches its limit commits nothing, and its caller keeps what the propagation allows', async () => {
-    const propagations = fc.constantFrom<Propagation>('required', 'requires-new', 'nested', 'mandatory', 'supports')
+    const propagations = fc.constantFrom<Propagation>(
+      'required',
+      'requires-new',
+      'nested',
+      'mandatory',
+      'supports',
+    )
     const limits = fc.constantFrom('timeout', 'signal', 'aborted before')
     await fc.assert(
       fc.asyncProperty(propagations, limits, fc.boolean(), async (propagation, limit, undoes) => {
@@ -37,10 +43,14 @@ describe('the limits of transactional work', () => {
         let error: unknown
         const outer = async () => {
           insert('outer')
-          error = await transactions.run(inner, { propagation, undoes: () => undoes, ...own }).catch((found: unknown) => found)
+          error = await transactions
+            .run(inner, { propagation, undoes: () => undoes, ...own })
+            .catch((found: unknown) => found)
         }
         await transactions.run(outer).catch(() => undefined)
-        expect(error).toEqual(limit === 'timeout' ? coded('timed-out', { kind: 'timeout' }) : 'stop')
+        expect(error).toEqual(
+          limit === 'timeout' ? coded('timed-out', { kind: 'timeout' }) : 'stop',
+        )
         const isApart = propagation === 'requires-new' || propagation === 'nested'
         expect(rows).toMatchObject({ committed: isApart ? ['outer'] : [], open: 0 })
       }),
@@ -65,13 +75,21 @@ describe('the limits of transactional work', () => {
         insert(row)
       }
     }
-    transactional.on(Orders, 'place', { signal: (_: string, lock: { signal: AbortSignal }) => lock.signal })
+    transactional.on(Orders, 'place', {
+      signal: (_: string, lock: { signal: AbortSignal }) => lock.signal,
+    })
     await using context = new ApplicationContext({
-      beans: [autoProxyCreator(), existing(Aspect, transactionAspect(transactions)), component(Orders)],
+      beans: [
+        autoProxyCreator(),
+        existing(Aspect, transactionAspect(transactions)),
+        component(Orders),
+      ],
     })
     await context.refresh()
     await context.getBean(Orders).place('held', new AbortController())
-    await expect(context.getBean(Orders).place('lost', { signal: AbortSignal.abort('lost') })).rejects.toBe('lost')
+    await expect(
+      context.getBean(Orders).place('lost', { signal: AbortSignal.abort('lost') }),
+    ).rejects.toBe('lost')
     expect(rows.committed).toEqual(['held'])
   })
 
@@ -82,11 +100,14 @@ describe('the limits of transactional work', () => {
     [{ mode: 'xa' }, /only a global transaction/],
     [{ signal: () => 'stop' }, /signal must be/],
     [{ propagation: 'never', timeoutMs: 5 }, /need a transaction/],
-  ] as const)('the attributes %j would have no effect, and are refused', async ([attributes, text]) => {
-    const work = vi.fn()
-    await expect(table().transactions.run(work, attributes as never)).rejects.toThrow(text)
-    expect(work).not.toHaveBeenCalled()
-  })
+  ] as const)(
+    'the attributes %j would have no effect, and are refused',
+    async ([attributes, text]) => {
+      const work = vi.fn()
+      await expect(table().transactions.run(work, attributes as never)).rejects.toThrow(text)
+      expect(work).not.toHaveBeenCalled()
+    },
+  )
 
   test('a context with wrong attributes does not start', async () => {
     class Orders {
@@ -94,7 +115,9 @@ describe('the limits of transactional work', () => {
     }
     transactional.on(Orders, 'place', { readOnly: true } as never)
     const aspect = existing(Aspect, transactionAspect(table().transactions))
-    const context = new ApplicationContext({ beans: [autoProxyCreator(), aspect, component(Orders)] })
+    const context = new ApplicationContext({
+      beans: [autoProxyCreator(), aspect, component(Orders)],
+    })
     await expect(context.refresh()).rejects.toThrow(/isReadOnly/)
   })
 })
@@ -104,15 +127,19 @@ test.for([
   ['required', true],
   ['nested', false],
   ['nested', true],
-] as const)('afterCompletion in %s work waits for the outermost end (failing: %s)', async ([propagation, fails]) => {
-  const { rows, transactions, insert } = table()
-  const seen: unknown[] = []
-  const hook = () => seen.push({ open: rows.open, committed: rows.committed, current: transactions.current() })
-  const work = async () => {
-    await transactions.run(() => transactions.afterCompletion(hook), { propagation })
-    insert('row')
-    if (fails) throw new Error('no')
-  }
-  await transactions.run(work).catch(() => undefined)
-  expect(seen).toEqual([{ open: 0, committed: fails ? [] : ['row'], current: undefined }])
-})
+] as const)(
+  'afterCompletion in %s work waits for the outermost end (failing: %s)',
+  async ([propagation, fails]) => {
+    const { rows, transactions, insert } = table()
+    const seen: unknown[] = []
+    const hook = () =>
+      seen.push({ open: rows.open, committed: rows.committed, current: transactions.current() })
+    const work = async () => {
+      await transactions.run(() => transactions.afterCompletion(hook), { propagation })
+      insert('row')
+      if (fails) throw new Error('no')
+    }
+    await transactions.run(work).catch(() => undefined)
+    expect(seen).toEqual([{ open: 0, committed: fails ? [] : ['row'], current: undefined }])
+  },
+)
