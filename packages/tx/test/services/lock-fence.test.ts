@@ -9,12 +9,12 @@ import {
   SqlSessionTemplate,
 } from '@lockstep/framework/sql-session'
 import { createSqlFence, passSqlFence, type TransactionSession } from '@lockstep/lock'
-import { hasServer, usesMysql } from '@lockstep/servers'
+import { hasServer } from '@lockstep/servers'
 import type { Pool as MysqlPool } from 'mysql2/promise'
 import { afterAll, beforeAll, describe, expect, expectTypeOf, test } from 'vitest'
 import {
   Coordinator,
-  mariadbAtResource,
+  mysqlAtResource,
   MysqlResource,
   PostgresAtResource,
   PostgresResource,
@@ -65,7 +65,7 @@ async function expectFence(
   })
 }
 
-function fitsEverySession(create: () => Promise<Database>, modes: readonly ('xa' | 'at')[]): void {
+function fitsEverySession(create: () => Promise<Database>): void {
   let database: Database
   beforeAll(async () => {
     database = await create()
@@ -85,7 +85,7 @@ function fitsEverySession(create: () => Promise<Database>, modes: readonly ('xa'
     expect(await sql.selectOne(one, undefined)).toEqual({ one: 1 })
   })
 
-  test.each(modes)('a branch in %s', async (mode) => {
+  test.each(['xa', 'at'] as const)('a branch in %s', async (mode) => {
     const { ormPool } = database
     const sql = templateOn(ormPool)
     await using coordinator = await open(database[mode])
@@ -185,7 +185,7 @@ describe.skipIf(!hasServer('postgres'))('the fence in PostgreSQL', () => {
     await PostgresAtResource.enable(pool, ['lock_fences'])
     const [xa, at] = [new PostgresResource(pool), new PostgresAtResource(pool)]
     return { pool, ormPool: postgresOrmPool(pool, 'db'), xa, at, fences: new SqlFences(pool) }
-  }, ['xa', 'at'])
+  })
 
   test('AT says that lock_fences must be enabled', async () => {
     const pool = await create('forgotten')
@@ -202,16 +202,13 @@ describe.skipIf(!hasServer('postgres'))('the fence in PostgreSQL', () => {
 
 describe.skipIf(!hasServer('mariadb'))('the fence in MariaDB or MySQL', () => {
   const create = sharedServer('mariadb')
-  fitsEverySession(
-    async () => {
-      const pool = await create('shop')
-      await createSqlFence(pool)
-      const [xa, at] = [new MysqlResource(pool), mariadbAtResource(pool)]
-      if (!usesMysql) await at.enable()
-      return { pool, ormPool: mysqlOrmPool(pool, 'db'), xa, at, fences: new SqlFences(pool) }
-    },
-    usesMysql ? ['xa'] : ['xa', 'at'],
-  )
+  fitsEverySession(async () => {
+    const pool = await create('shop')
+    await createSqlFence(pool)
+    const [xa, at] = [new MysqlResource(pool), mysqlAtResource(pool)]
+    await at.enable()
+    return { pool, ormPool: mysqlOrmPool(pool, 'db'), xa, at, fences: new SqlFences(pool) }
+  })
 
   test('an XA branch that has read before the last commit is refused', async () => {
     const pool = await create('snapshots')
@@ -228,12 +225,30 @@ describe.skipIf(!hasServer('mariadb'))('the fence in MariaDB or MySQL', () => {
     await expect(selling).rejects.toMatchObject({ name: 'LockError', kind: 'conflict' })
   })
 
-  test.skipIf(usesMysql)('a stale holder has the global lock of the fence in AT', async () => {
+  test('a stale holder has the global lock of the fence in AT', async () => {
     const pool = await create('stale')
     await createSqlFence(pool)
-    const at = mariadbAtResource(pool)
+    const at = mysqlAtResource(pool)
     await at.enable()
     await expectLostToLock(at, /has changed the row .* of lock_fences/)
+  })
+
+  test('a SQL session in a branch reads exact ids, and leaves few prepared statements', async () => {
+    const pool = await create('exact', 1)
+    const sql = templateOn(mysqlOrmPool(pool, 'db'))
+    const next = new Namespace('ids').select<{ id: bigint; list: readonly string[] }>(
+      'next',
+      "select #{id} + 1 as id from dual where 'a' in (#{list})",
+    )
+    await using coordinator = await open(new MysqlResource(pool))
+    await coordinator.run(async () => {
+      for (let length = 1; length <= 70; length++) {
+        const parameters = { id: 2137116354182909952n, list: Array<string>(length).fill('a') }
+        expect(await sql.selectOne(next, parameters)).toEqual({ id: '2137116354182909953' })
+      }
+    })
+    const { rows } = await sqlDriver(pool).query("show session status like 'Com_stmt_close'")
+    expect(Number(rows[0]?.['Value'])).toBeGreaterThan(0)
   })
 })
 
@@ -247,7 +262,7 @@ describe('the fence in PGlite', () => {
     await PostgresAtResource.enable(pool, ['lock_fences'])
     const [xa, at] = [new PostgresResource(pool), new PostgresAtResource(pool)]
     return { pool, ormPool: postgresOrmPool(pool, 'db'), xa, at, fences: new SqlFences(pool) }
-  }, ['xa', 'at'])
+  })
 })
 
 test('the fence in SQLite fits a SQL session and an AT branch', async () => {

@@ -6,6 +6,8 @@ import {
   SqlSessionFactory,
   SqlSessionTemplate,
 } from '@lockstep/framework/sql-session'
+import { passSqlFence } from '@lockstep/lock'
+import { DatabaseSequence } from '../../../../idgen/src/index.ts'
 import type { Following } from '../../../src/orm/index.ts'
 import { orms } from '../orms.ts'
 
@@ -36,7 +38,7 @@ export interface Access {
 export interface Database {
   readonly dialect: 'postgres' | 'mysql'
   readonly pool: SqlClient
-  readonly ormPool: Following
+  readonly ormPool: SqlClient & Following
 }
 
 function statementsOf(raw: (sql: string) => Promise<unknown>) {
@@ -82,8 +84,8 @@ function byOrm(name: string) {
 }
 
 function bySqlSession(source: 'pool' | 'ormPool', cached: readonly ('reads' | 'writes')[] = []) {
-  return (database: Database): Access => {
-    const dataSource = database[source] as SqlClient
+  return (database: Database): Access & { readonly sql: SqlSessionTemplate } => {
+    const dataSource = database[source]
     const sql = new SqlSessionTemplate(new SqlSessionFactory({ environment: 'shop', dataSource }))
     const cache = memoryCache()
     const namespace = (use: 'reads' | 'writes') =>
@@ -97,8 +99,59 @@ function bySqlSession(source: 'pool' | 'ormPool', cached: readonly ('reads' | 'w
       read: async (id) => (await sql.selectOne(read, { id }))?.amount,
       transaction: (work) => sql.transactions.run(() => work(items)),
     }
-    return following(database, items)
+    return { ...following(database, items), sql }
   }
+}
+
+let lastToken = 0
+
+/** Each transaction is a new holder of one lock. It must pass, and its predecessor must not. */
+function fenced(access: Access, own?: Parameters<typeof passSqlFence>[0]): Access {
+  const behindFence =
+    (session: () => Promise<Session>, work: Work): Work =>
+    async (items) => {
+      const target = own ?? (await session())
+      const token = ++lastToken
+      await passSqlFence(target, { resource: 'item', token })
+      const stale = passSqlFence(target, { resource: 'item', token: token - 1 })
+      await stale.then(
+        () => Promise.reject(new Error('A stale token has passed.')),
+        (error: { code: string }) => (error.code === 'lost' ? undefined : Promise.reject(error)),
+      )
+      return await work(items)
+    }
+  return {
+    ...access,
+    inBranch: (session, work) => access.inBranch(session, behindFence(session, work)),
+    inAction: (session, work) =>
+      access.inAction(
+        session,
+        behindFence(() => Promise.resolve(session), work),
+      ),
+  }
+}
+
+/** Each insert takes an id while its transaction has a connection. No rollback may give that id back. */
+async function takingIds(database: Database): Promise<Access> {
+  const ids = new DatabaseSequence({
+    database: database.ormPool,
+    name: 'item',
+    checksServer: false,
+  })
+  await ids.create()
+  const issued = new Set<bigint>()
+  const plain = bySqlSession('ormPool')(database).items as Items
+  const items: Items = {
+    ...plain,
+    insert: async (id, amount) => {
+      const next = await ids.next()
+      if (issued.has(next)) throw new Error(`The id ${next} came twice.`)
+      issued.add(next)
+      return await plain.insert(id, amount)
+    },
+    transaction: (work) => plain.transaction(() => work(items)),
+  }
+  return following(database, items)
 }
 
 export const accesses = {
@@ -116,6 +169,12 @@ export const accesses = {
   'a SQL session that reads in a namespace with a cache': bySqlSession('ormPool', ['reads']),
   'a SQL session that writes in such a namespace': bySqlSession('ormPool', ['reads', 'writes']),
   'a SQL session on the real pool': bySqlSession('pool'),
+  "the driver's session behind a lock's fence": (): Access => fenced(byDriver),
+  "a SQL session behind a lock's fence": (database: Database): Access => {
+    const access = bySqlSession('ormPool')(database)
+    return fenced(access, access.sql)
+  },
+  'a SQL session that takes ids from the same pool': takingIds,
 }
 
 export type AccessName = keyof typeof accesses

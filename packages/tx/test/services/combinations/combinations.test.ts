@@ -1,7 +1,7 @@
 /** Features that are right alone must be right together. The table in `docs/orms.md` says which ones work together. */
 import { inspect } from 'node:util'
 import { type SqlDriver, sqlDriver } from '@lockstep/drivers'
-import { hasServer, usesMysql } from '@lockstep/servers'
+import { hasServer } from '@lockstep/servers'
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { sharedServer } from '../shared-servers.ts'
@@ -122,8 +122,7 @@ test('the table of the manual has a cell for each combination, and no other', ()
 })
 
 for (const kind of ['postgres', 'mariadb'] as const) {
-  // MySQL has no AT.
-  describe.skipIf(!hasServer(kind) || (kind === 'mariadb' && usesMysql))(`on ${kind}`, () => {
+  describe.skipIf(!hasServer(kind))(`on ${kind}`, () => {
     const create = sharedServer(kind)
     const stages = new Map<number, Stage>()
     beforeAll(async () => {

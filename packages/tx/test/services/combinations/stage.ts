@@ -5,10 +5,11 @@ import { controller, postMapping, webMvc } from '@lockstep/framework/mvc'
 import { WebServer, webServer } from '@lockstep/framework/node'
 import { joinCallers } from '@lockstep/framework/services'
 import { Transactions } from '@lockstep/framework/transactions'
+import { createSqlFence } from '@lockstep/lock'
 import type { Pool as MysqlPool } from 'mysql2/promise'
 import { Pool } from 'pg'
 import {
-  mariadbAtResource,
+  mysqlAtResource,
   MysqlResource,
   PostgresAtResource,
   PostgresResource,
@@ -28,14 +29,14 @@ const secret = 'a secret that only tests know'
 async function found(pool: Pool | MysqlPool) {
   await sqlDriver(pool).query('create table item (id int primary key, amount int not null)')
   const fences = new SqlFences<Session>(pool as never)
-  await fences.create()
+  await Promise.all([fences.create(), createSqlFence(pool)])
   if (pool instanceof Pool) {
-    await PostgresAtResource.enable(pool, ['item'])
+    await PostgresAtResource.enable(pool, ['item', 'lock_fences'])
     const database: Database = { dialect: 'postgres', pool, ormPool: postgresOrmPool(pool, 'db') }
     const [xa, at] = [new PostgresResource(pool), new PostgresAtResource(pool)]
     return { database, db: { xa, at, ...actionsOn(fences) } }
   }
-  const [xa, at] = [new MysqlResource(pool), mariadbAtResource(pool)]
+  const [xa, at] = [new MysqlResource(pool), mysqlAtResource(pool)]
   await at.enable()
   const database: Database = { dialect: 'mysql', pool, ormPool: mysqlOrmPool(pool, 'db') }
   return { database, db: { xa, at, ...actionsOn(fences) } }
