@@ -10,7 +10,7 @@
  * segments.
  */
 import type { SqlResult } from '@lockstep/drivers'
-import { DurableSql } from '@lockstep/drivers/internal'
+import type { DurableSql } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { tracerRule } from '@lockstep/process/internal'
@@ -25,7 +25,12 @@ import { checkExact, checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { identifier } from '../sql/identifier.ts'
 import { checkedName } from '../sql/name.ts'
-import { ensureTable, runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
+import {
+  runStatement,
+  type SqlStoreOptions,
+  sqlStoreRules,
+  storeDatabase,
+} from '../sql/statement.ts'
 import { type SequenceStatements, sequenceStatements } from './statements.ts'
 
 const defaultTable = 'lockstep_sequences'
@@ -77,15 +82,8 @@ export class DatabaseSequence implements IdGenerator<bigint> {
       observer: option.any,
       tracer: tracerRule,
     })
-    const {
-      database,
-      checksServer,
-      name,
-      table = defaultTable,
-      clock = systemClock,
-      observer,
-    } = options
-    this.#database = new DurableSql(database, { checksServer, table })
+    const { name, table = defaultTable, clock = systemClock, observer } = options
+    this.#database = storeDatabase(options, table)
     this.#name = checkedName('a sequence', name)
     this.#table = identifier(table)
     this.#statements = sequenceStatements[this.#database.dialect](this.#table)
@@ -106,7 +104,7 @@ export class DatabaseSequence implements IdGenerator<bigint> {
       throw new IdError('invalid-option', `${text}: 0 <= start <= highest, 1 <= step <= ${stepMax}`)
     }
     try {
-      await ensureTable(this.#database, this.#statements.createTable)
+      await this.#database.create(this.#statements.createTable)
       await runStatement(
         this.#database,
         this.#statements.create,

@@ -2,14 +2,19 @@
 import { DatabaseSync } from 'node:sqlite'
 import { PGlite } from '@electric-sql/pglite'
 import { type SqlClient, sqlDriver } from '@lockstep/drivers'
-import { Namespace, SqlSessionFactory, SqlSessionTemplate } from '@lockstep/framework/sql-session'
+import {
+  memoryCache,
+  Namespace,
+  SqlSessionFactory,
+  SqlSessionTemplate,
+} from '@lockstep/framework/sql-session'
 import { createSqlFence, passSqlFence, type TransactionSession } from '@lockstep/lock'
-import { hasServer, usesMysql } from '@lockstep/servers'
+import { hasServer } from '@lockstep/servers'
 import type { Pool as MysqlPool } from 'mysql2/promise'
 import { afterAll, beforeAll, describe, expect, expectTypeOf, test } from 'vitest'
 import {
   Coordinator,
-  mariadbAtResource,
+  mysqlAtResource,
   MysqlResource,
   PostgresAtResource,
   PostgresResource,
@@ -60,7 +65,7 @@ async function expectFence(
   })
 }
 
-function fitsEverySession(create: () => Promise<Database>, modes: readonly ('xa' | 'at')[]): void {
+function fitsEverySession(create: () => Promise<Database>): void {
   let database: Database
   beforeAll(async () => {
     database = await create()
@@ -80,7 +85,7 @@ function fitsEverySession(create: () => Promise<Database>, modes: readonly ('xa'
     expect(await sql.selectOne(one, undefined)).toEqual({ one: 1 })
   })
 
-  test.each(modes)('a branch in %s', async (mode) => {
+  test.each(['xa', 'at'] as const)('a branch in %s', async (mode) => {
     const { ormPool } = database
     const sql = templateOn(ormPool)
     await using coordinator = await open(database[mode])
@@ -95,6 +100,28 @@ function fitsEverySession(create: () => Promise<Database>, modes: readonly ('xa'
       { mode },
     )
     await expect(apart).rejects.toThrow(/independently of the global transaction/)
+  })
+
+  test('a session reads no row that was cached before the fence', async () => {
+    const driver = sqlDriver(database.pool)
+    await driver.query('create table stock (amount int)')
+    await driver.query('insert into stock values (1)')
+    const read = new Namespace('stock', { cache: memoryCache() }).select(
+      'read',
+      'select * from stock',
+    )
+    const sql = templateOn(database.pool)
+    await sql.selectOne(read, undefined)
+    await driver.query('update stock set amount = 0')
+    await sql.transactions.run(async () => {
+      expect(await sql.selectOne(read, undefined)).toEqual({ amount: 1 })
+      await passSqlFence(sql, { resource: 'cached', token: 1 })
+      const fresh = await sql.selectOne(read, undefined)
+      expect(fresh).toEqual({ amount: 0 })
+      await passSqlFence(sql, { resource: 'cached', token: 1 })
+      // The first-level cache would return the same object.
+      expect(await sql.selectOne(read, undefined)).not.toBe(fresh)
+    })
   })
 
   test('an action of TCC', async () => {
@@ -158,7 +185,7 @@ describe.skipIf(!hasServer('postgres'))('the fence in PostgreSQL', () => {
     await PostgresAtResource.enable(pool, ['lock_fences'])
     const [xa, at] = [new PostgresResource(pool), new PostgresAtResource(pool)]
     return { pool, ormPool: postgresOrmPool(pool, 'db'), xa, at, fences: new SqlFences(pool) }
-  }, ['xa', 'at'])
+  })
 
   test('AT says that lock_fences must be enabled', async () => {
     const pool = await create('forgotten')
@@ -175,23 +202,53 @@ describe.skipIf(!hasServer('postgres'))('the fence in PostgreSQL', () => {
 
 describe.skipIf(!hasServer('mariadb'))('the fence in MariaDB or MySQL', () => {
   const create = sharedServer('mariadb')
-  fitsEverySession(
-    async () => {
-      const pool = await create('shop')
-      await createSqlFence(pool)
-      const [xa, at] = [new MysqlResource(pool), mariadbAtResource(pool)]
-      if (!usesMysql) await at.enable()
-      return { pool, ormPool: mysqlOrmPool(pool, 'db'), xa, at, fences: new SqlFences(pool) }
-    },
-    usesMysql ? ['xa'] : ['xa', 'at'],
-  )
+  fitsEverySession(async () => {
+    const pool = await create('shop')
+    await createSqlFence(pool)
+    const [xa, at] = [new MysqlResource(pool), mysqlAtResource(pool)]
+    await at.enable()
+    return { pool, ormPool: mysqlOrmPool(pool, 'db'), xa, at, fences: new SqlFences(pool) }
+  })
 
-  test.skipIf(usesMysql)('a stale holder has the global lock of the fence in AT', async () => {
+  test('an XA branch that has read before the last commit is refused', async () => {
+    const pool = await create('snapshots')
+    await createSqlFence(pool)
+    await using coordinator = await open(new MysqlResource(pool))
+    const selling = coordinator.run(async (late) => {
+      const session = await late.on('db')
+      await session.query('select count(*) from lock_fences')
+      await coordinator.run(async (early) =>
+        passSqlFence(await early.on('db'), { resource: 'tea', token: 1 }),
+      )
+      await passSqlFence(session, { resource: 'tea', token: 2 })
+    })
+    await expect(selling).rejects.toMatchObject({ name: 'LockError', kind: 'conflict' })
+  })
+
+  test('a stale holder has the global lock of the fence in AT', async () => {
     const pool = await create('stale')
     await createSqlFence(pool)
-    const at = mariadbAtResource(pool)
+    const at = mysqlAtResource(pool)
     await at.enable()
     await expectLostToLock(at, /has changed the row .* of lock_fences/)
+  })
+
+  test('a SQL session in a branch reads exact ids, and leaves few prepared statements', async () => {
+    const pool = await create('exact', 1)
+    const sql = templateOn(mysqlOrmPool(pool, 'db'))
+    const next = new Namespace('ids').select<{ id: bigint; list: readonly string[] }>(
+      'next',
+      "select #{id} + 1 as id from dual where 'a' in (#{list})",
+    )
+    await using coordinator = await open(new MysqlResource(pool))
+    await coordinator.run(async () => {
+      for (let length = 1; length <= 70; length++) {
+        const parameters = { id: 2137116354182909952n, list: Array<string>(length).fill('a') }
+        expect(await sql.selectOne(next, parameters)).toEqual({ id: '2137116354182909953' })
+      }
+    })
+    const { rows } = await sqlDriver(pool).query("show session status like 'Com_stmt_close'")
+    expect(Number(rows[0]?.['Value'])).toBeGreaterThan(0)
   })
 })
 
@@ -205,7 +262,7 @@ describe('the fence in PGlite', () => {
     await PostgresAtResource.enable(pool, ['lock_fences'])
     const [xa, at] = [new PostgresResource(pool), new PostgresAtResource(pool)]
     return { pool, ormPool: postgresOrmPool(pool, 'db'), xa, at, fences: new SqlFences(pool) }
-  }, ['xa', 'at'])
+  })
 })
 
 test('the fence in SQLite fits a SQL session and an AT branch', async () => {
