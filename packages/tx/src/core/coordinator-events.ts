@@ -1,6 +1,6 @@
 import type { Clock } from '@lockstep/process'
 import { guardedObserver } from '@lockstep/process/async'
-import { Outages, type Report, reportTo } from '@lockstep/process/internal'
+import { Outage, Outages, type Report, reportTo } from '@lockstep/process/internal'
 import type { Committed } from './coordinator-options.ts'
 import type { TxObserver } from './observer.ts'
 import type { BranchEnd } from './resource.ts'
@@ -12,12 +12,14 @@ export class CoordinatorEvents {
   readonly #callbacks: Required<Omit<TxObserver, 'onEvent'>>
   readonly #clock: Clock
   readonly #scans: Outages | undefined
+  readonly #saves: Outage | undefined
 
   constructor(observer: TxObserver | undefined, clock: Clock) {
     this.report = reportTo(observer, 'tx')
     this.#callbacks = guardedObserver(observer, ['decided', 'recovered', 'damaged', 'failed'])
     this.#clock = clock
     this.#scans = this.report && new Outages(this.report, 'recovery', clock)
+    this.#saves = this.report && new Outage(this.report, 'log', clock)
   }
 
   /** Runs a transaction, and reports its outcome. */
@@ -66,6 +68,15 @@ export class CoordinatorEvents {
   failed(resource: string, error: unknown): void {
     this.#callbacks.failed(resource, error)
     this.#scans?.of(resource).failed(error)
+  }
+
+  logFailed(transaction: string, error: unknown): void {
+    this.#callbacks.failed('decision log', error)
+    this.#saves?.failed(error, { transaction })
+  }
+
+  logResumed(): void {
+    this.#saves?.succeeded()
   }
 
   /** A scan of the resource has ended without a failure. */

@@ -54,11 +54,12 @@ import { type Recovered, recoverOnce } from './recovery.ts'
 import { resourcesByName } from './participants-by-mode.ts'
 import type { Mode, Resource, Resources } from './resource.ts'
 import { soundRules, type TxRules } from './rules.ts'
-import { takenOver } from './taken-over.ts'
+import { isTakenOver, takenOver } from './taken-over.ts'
 import { deadlineOf, invalidTimeoutError, timedOut } from './timeout.ts'
 import { traced } from './tracing.ts'
 import { checkCoordinatorName, checkResourceName, formatTransactionId } from './transaction-id.ts'
-import { inTransaction, TxError } from './tx-error.ts'
+import { brokenStore, inTransaction, TxError } from './tx-error.ts'
+import { UnsavedDecisions } from './unsaved-decisions.ts'
 
 /** The participants of a transaction once they have voted. */
 type Voters = Pick<Participants<Resources, Mode>, 'id' | 'committed' | 'rollback'>
@@ -74,7 +75,8 @@ export class Coordinator<All extends Resources> {
   readonly #incarnation: string
   readonly #incarnations: ReadonlySet<string>
   readonly #decided: DecidedTransactions
-  /** The transactions that recovery must leave to `run`. */
+  readonly #unsaved: UnsavedDecisions
+  /** The transactions that recovery must leave alone: those of `run`, and those whose decision is unsaved. */
   readonly #active = new Map<string, Promise<unknown>>()
   readonly #scanLocks: ReadonlyMap<string, Semaphore>
   readonly #closing = new Cancellation()
@@ -113,6 +115,14 @@ export class Coordinator<All extends Resources> {
     this.#incarnation = recovered.life
     this.#incarnations = new Set([...recovered.lives, recovered.life])
     this.#decided = new DecidedTransactions(log, recovered.decisions)
+    this.#unsaved = new UnsavedDecisions({
+      log,
+      clock,
+      observer: this.#observer,
+      closing: this.#closing,
+      onSaved: (decision) => this.#onSavedLate(decision),
+      onStopped: (cause) => this.#stop(cause),
+    })
     this.#scanLocks = new Map(Array.from(resources.keys(), (name) => [name, new Semaphore()]))
     this.#recoveryLoops = Promise.all(
       Array.from(resources.keys(), (name) => this.#recoverPeriodically(name)),
@@ -136,19 +146,14 @@ export class Coordinator<All extends Resources> {
     work: (transaction: GlobalTransaction<All, In>) => Promise<Value>,
     options: RunOptions<In> = {},
   ): Promise<Committed<Value>> {
-    if (this.#options.log.lease === 'lost')
-      return Promise.reject(takenOver(this.#options.name, false))
-    if (this.#refusal !== undefined) return Promise.reject(this.#refusal)
     const { timeoutMs = 60_000, mode = 'xa' as In } = options
-    const invalid = invalidTimeoutError(timeoutMs)
-    if (invalid !== undefined) return Promise.reject(invalid)
-    const { name: coordinator, unfinishedMax = 10_000 } = this.#options
-    if (this.#decided.count >= unfinishedMax) {
-      const text = `${unfinishedMax} committed transactions wait for a resource that does not answer`
-      return Promise.reject(new TxError('overloaded', text))
+    const error = this.#refusalNow() ?? invalidTimeoutError(timeoutMs)
+    if (error !== undefined) {
+      this.#observer.report?.('refused', 'debug', { error })
+      return Promise.reject(error)
     }
     const transaction = formatTransactionId({
-      coordinator,
+      coordinator: this.#options.name,
       life: this.#incarnation,
       number: this.#next++,
     })
@@ -188,7 +193,10 @@ export class Coordinator<All extends Resources> {
     this.#decided.forget(transaction)
   }
 
-  /** Refuses new transactions, waits for the running ones, and closes the log. */
+  /**
+   * Refuses new transactions, waits for the running ones, and closes the log. A decision that is still unsaved is
+   * left to the next incarnation.
+   */
   async close(): Promise<void> {
     this.#refusal ??= new TxError('closed', 'the coordinator is closed')
     await Promise.allSettled(this.#active.values())
@@ -201,6 +209,30 @@ export class Coordinator<All extends Resources> {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close()
+  }
+
+  /** Why no transaction can begin now. */
+  #refusalNow(): TxError | undefined {
+    const { name, log, unfinishedMax = 10_000 } = this.#options
+    if (log.lease === 'lost') return takenOver(name, false)
+    if (log.isBroken === true) this.#stop(this.#unsaved.failure?.cause)
+    if (this.#refusal !== undefined) return this.#refusal
+    const { failure } = this.#unsaved
+    if (failure !== undefined) {
+      const text = `no transaction can begin until the decision log is back: ${messageOf(failure.cause)}`
+      return new TxError('log-failed', text, failure)
+    }
+    if (this.#decided.count < unfinishedMax) return undefined
+    const text = `${unfinishedMax} committed transactions wait for a resource that does not answer`
+    return new TxError('overloaded', text)
+  }
+
+  /** Refuses all further transactions, because the log was taken over or is broken. */
+  #stop(cause: unknown): void {
+    if (isTakenOver(cause)) this.#closing.cancel()
+    if (this.#refusal !== undefined) return
+    this.#refusal = isTakenOver(cause) ? cause : brokenStore('the decision log', cause)
+    this.#observer.report?.('stopped', 'error', { error: this.#refusal })
   }
 
   async #execute<Value, In extends Mode>(
@@ -281,25 +313,34 @@ export class Coordinator<All extends Resources> {
     try {
       await traced(this.#options.tracer, 'decide', {}, () => this.#options.log.save(decision))
     } catch (cause) {
-      if (cause instanceof TxError && cause.code === 'taken-over') {
-        this.#refusal = cause
-        this.#closing.cancel()
+      const details = { cause, transaction: decision.transaction }
+      if (isTakenOver(cause)) {
+        this.#stop(cause)
         await this.#rollback(participants)
-        throw new TxError('taken-over', cause.message, { transaction: decision.transaction })
+        throw new TxError('taken-over', cause.message, details)
       }
+      this.#unsaved.add(decision, cause)
       const text = `the decision log failed: ${messageOf(cause)}`
-      this.#refusal = new TxError('log-failed', `${text}. Open the coordinator again`, { cause })
       if (decision.last !== undefined) {
         // The last branch never commits now. So the decision is void, even if the log holds it.
         await this.#rollback(participants)
-        throw new TxError('log-failed', text, { cause, transaction: decision.transaction })
+        throw new TxError('log-failed', text, details)
       }
-      // The transaction stays active, so that no recovery of this incarnation rolls it back: the log may hold
-      // the decision. The next incarnation reads the log and knows.
+      // The transaction stays active, so that no recovery rolls it back: the log may hold the decision.
       const unknown = `it is unknown whether ${decision.transaction} committed, because ${text}`
-      throw new TxError('outcome-unknown', unknown, { cause, transaction: decision.transaction })
+      throw new TxError('outcome-unknown', unknown, details)
     }
     this.#decided.add(decision)
+  }
+
+  /** Hands a transaction to recovery. A void decision was saved only to learn that the log is back. */
+  #onSavedLate(decision: Decision): void {
+    const { transaction, last } = decision
+    if (last !== undefined) return this.#options.log.remove(transaction)
+    this.#decided.add(decision)
+    this.#active.delete(transaction)
+    this.#observer.decided(transaction)
+    this.#observer.report?.('committed-late', 'info', { transaction })
   }
 
   /** Commits the branch that cannot prepare. If its outcome is unknown, the others wait for recovery. */

@@ -38,13 +38,15 @@ export type LeaseState = 'held' | 'expired' | 'lost'
 export interface DecisionLog {
   /** The state of this incarnation's lease, if the log has leases. Recovery needs a lease that is `held`. */
   readonly lease?: LeaseState
+  /** True once no save can succeed before the log is opened again, as after a failed sync of a file. */
+  readonly isBroken?: boolean
   /** Begins an incarnation, and fences off all earlier ones from saving decisions. */
   begin(): Promise<Remembered>
   /**
    * Resolves once the decision survives every crash. Replaces an earlier one of this transaction.
    *
-   * @throws {TxError} `taken-over` if the decision is certainly not in the log. After any other error the
-   * outcome is unknown.
+   * @throws {TxError} `taken-over` if this call has certainly not saved the decision. After any other error the
+   * outcome is unknown, and the coordinator saves the decision again, unless the log `isBroken`.
    */
   save(decision: Decision): Promise<void>
   /** Removes a decision lazily. Never rejects. */

@@ -15,6 +15,6 @@ export interface TxObserver extends Partial<Observer> {
    * participants are inconsistent, and an operator must repair the data.
    */
   damaged?(transaction: string, resource: string, end: BranchEnd): void
-  /** A recovery request to a resource failed. Recovery retries it. */
+  /** A recovery request to a resource failed, or a save in the `decision log`, which is then the name. Both are retried. */
   failed?(resource: string, error: unknown): void
 }

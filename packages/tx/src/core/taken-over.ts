@@ -13,3 +13,8 @@ export function takenOver(name: string, mayBeSaved: boolean): TxError {
     ? new TxError('outcome-unknown', `${text}, and may know the decision`)
     : new TxError('taken-over', `${text}, so everything was rolled back`)
 }
+
+/** Whether a log has refused a save, because another incarnation has begun. */
+export function isTakenOver(error: unknown): error is TxError {
+  return error instanceof TxError && error.code === 'taken-over'
+}

@@ -1,4 +1,4 @@
-import { type ErrorKind, LockstepError } from '@lockstep/process/async'
+import { type ErrorKind, LockstepError, messageOf } from '@lockstep/process/async'
 
 /** Why a transaction did not commit, or why the coordinator refused a call. */
 export type TxErrorCode =
@@ -25,7 +25,7 @@ export type TxErrorCode =
   | 'transaction-over'
   /** Another process has taken over the name of this coordinator. */
   | 'taken-over'
-  /** The decision log failed. No transaction can commit before the coordinator is opened again. */
+  /** The log failed. A coordinator goes on once the log's server is back. After a disk has failed, restart it. */
   | 'log-failed'
   /** Too many transactions or sagas are unfinished, or they wait for each other's connections. */
   | 'overloaded'
@@ -99,6 +99,13 @@ export function inTransaction(transaction: string, error: unknown): unknown {
   const isNameless = error instanceof TxError && error.transaction === ''
   if (!isNameless || error.code === 'closed' || error.code === 'log-failed') return error
   return Object.assign(error, { transaction, message: naming(transaction, error.message) })
+}
+
+/** The error of an engine whose disk has failed. After a failed sync, a later one can succeed without the lost data. */
+export function brokenStore(log: string, cause: unknown): TxError {
+  const why = cause === undefined ? '' : ` (${messageOf(cause)})`
+  const text = `a write to ${log} failed${why}, and cannot be retried safely. Repair the disk, and restart the process`
+  return new TxError('log-failed', text, { cause })
 }
 
 /** The error for a call that comes after the end of a transaction, a branch or a saga. */

@@ -56,6 +56,11 @@ export class Lease {
     return this.#clock.elapsed() < this.#until ? 'held' : 'expired'
   }
 
+  /** Aborted by `end`. */
+  get ending(): Signal {
+    return this.#ending
+  }
+
   /** Waits until the lease is free, begins an incarnation, and renews the lease until `end`. */
   async acquire<Incarnation>(record: LeaseRecord<Incarnation>): Promise<Incarnation> {
     const { leaseMs } = this.#options

@@ -129,7 +129,7 @@ export class PostgresLog implements DecisionLog {
       this.#options.name,
       this.#incarnation,
     ]
-    return saveWithRetries(this.#options, () =>
+    return saveWithRetries(this.#options, this.#lease.ending, () =>
       this.#query(save, values).then(
         ({ rows }) => (rows.length > 0 ? 'saved' : 'fenced'),
         // After a broken connection, it is unknown whether the decision was saved.

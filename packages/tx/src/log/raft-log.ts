@@ -117,7 +117,7 @@ export class RaftLog implements DecisionLog {
 
   save(decision: Decision): Promise<void> {
     const key = this.#decisionKey(decision.transaction)
-    return saveWithRetries(this.#options, async () => {
+    return saveWithRetries(this.#options, this.#lease.ending, async () => {
       const outcome = await this.#write(key, JSON.stringify(decision))
       if (outcome.type === 'ok') return outcome.value.succeeded ? 'saved' : 'fenced'
       const error = new TxError('outcome-unknown', outcome.text)

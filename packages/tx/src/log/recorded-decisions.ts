@@ -28,9 +28,15 @@ export class RecordedDecisions implements DecisionLog {
   #incarnations: readonly string[] = []
   /** The number of records since the last snapshot. */
   #records = 0
+  /** The store's first error. A record behind a lost or torn one might never be read, so none is written. */
+  #failure: { readonly error: unknown } | undefined
 
   constructor(store: RecordStore) {
     this.#store = store
+  }
+
+  get isBroken(): boolean {
+    return this.#failure !== undefined
   }
 
   async begin(): Promise<Remembered> {
@@ -70,13 +76,19 @@ export class RecordedDecisions implements DecisionLog {
   }
 
   async #write(record: LogRecord): Promise<void> {
+    if (this.#failure !== undefined) throw this.#failure.error
     this.#apply(record)
-    const written = this.#store.append(record)
-    if (this.#records >= Math.max(compactAfter, 2 * this.#decisions.size)) {
-      this.#records = 0
-      this.#store.compact({ lives: this.#incarnations, decisions: [...this.#decisions.values()] })
+    try {
+      const written = this.#store.append(record)
+      if (this.#records >= Math.max(compactAfter, 2 * this.#decisions.size)) {
+        this.#records = 0
+        this.#store.compact({ lives: this.#incarnations, decisions: [...this.#decisions.values()] })
+      }
+      await written
+    } catch (error) {
+      this.#failure ??= { error }
+      throw error
     }
-    await written
   }
 
   #apply(record: LogRecord): void {

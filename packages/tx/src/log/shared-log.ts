@@ -1,5 +1,10 @@
 /** Common code of the decision logs that several processes can open. */
-import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
+import {
+  type InterruptibleClock,
+  type Milliseconds,
+  type Signal,
+  systemClock,
+} from '@lockstep/process'
 import { type BackoffOptions, backoffMs, option, type OptionRules } from '@lockstep/process/async'
 import { jitterOf } from '../core/jitter.ts'
 import { clockRule, anyDuration } from '../core/options.ts'
@@ -9,7 +14,10 @@ import type { LeaseOptions } from './lease.ts'
 export interface SharedLogOptions extends LeaseOptions {
   /** The name of the coordinator. Each one has records of its own. */
   readonly name: string
-  /** How long saving a decision is retried while the server does not respond. Default: 10 s. */
+  /**
+   * How long `run` waits for a server that does not save the decision. It then reports `outcome-unknown`, and the
+   * coordinator keeps trying in the background. Default: 10 s.
+   */
   readonly retryMs?: Milliseconds
   readonly clock?: InterruptibleClock
 }
@@ -30,9 +38,10 @@ export type Attempt =
 
 const backoff: BackoffOptions = { firstMs: 50, longestMs: 500 }
 
-/** Retries saving a decision until the server responds. Saving is idempotent. */
+/** Retries saving a decision until the server responds, or the log is closed. Saving is idempotent. */
 export async function saveWithRetries(
   { name, retryMs = 10_000, clock = systemClock }: SharedLogOptions,
+  signal: Signal,
   write: () => Promise<Attempt>,
 ): Promise<void> {
   const until = clock.elapsed() + retryMs
@@ -43,6 +52,6 @@ export async function saveWithRetries(
     if (attempt === 'fenced') throw takenOver(name, mayBeSaved)
     mayBeSaved ||= attempt.maybeApplied
     if (clock.elapsed() >= until) throw attempt.error
-    await clock.sleep(backoffMs(backoff, pauses, jitterOf(clock)))
+    await clock.sleep(backoffMs(backoff, pauses, jitterOf(clock)), { signal })
   }
 }

@@ -26,7 +26,7 @@ import { kindOf } from '../core/failure-kind.ts'
 import { deadlineOf, invalidTimeoutError } from '../core/timeout.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
 import { checkCoordinatorName } from '../core/transaction-id.ts'
-import { TxError } from '../core/tx-error.ts'
+import { brokenStore, TxError } from '../core/tx-error.ts'
 import type { Saga } from './definition.ts'
 import type { SagaObserver } from './observer.ts'
 import type { PlannedStep } from './planned-step.ts'
@@ -256,23 +256,30 @@ export class Sagas {
 
   /** A lost record only makes the next incarnation recheck a saga that has nothing left to do. */
   #end(id: string, end: 'done' | 'undone'): void {
-    this.#context.log.write({ type: 'ended', id }).catch(() => undefined)
+    this.#context.log.write({ type: 'ended', id }).catch((error: unknown) => this.#stopAfter(error))
     this.#context.observer.ended(id, end)
   }
 
   #track<Value>(task: Promise<Value>): Promise<Value> {
     this.#tasks.add(task)
     const forget = (): void => void this.#tasks.delete(task)
-    task.then(forget, forget)
+    task.then(forget, (error: unknown) => {
+      forget()
+      this.#stopAfter(error)
+    })
     return task
+  }
+
+  /** Refuses all further sagas if the log has failed, also in work that no caller awaits. */
+  #stopAfter(error: unknown): void {
+    if (!(error instanceof SagaLogFailure) || this.#refusal !== undefined) return
+    this.#refusal = brokenStore('the saga log', error.cause)
+    this.#context.observer.report?.('stopped', 'error', { error: this.#refusal })
   }
 
   /** Maps an error to the one that the caller gets. */
   #callerError(id: string, error: unknown): unknown {
-    if (error instanceof SagaLogFailure) {
-      const text = `${error.message}. Open the engine again`
-      this.#refusal ??= new TxError('log-failed', text, { cause: error })
-    } else if (error !== this.#refusal) return error
+    if (!(error instanceof SagaLogFailure) && error !== this.#refusal) return error
     const text = `${id} has not ended. The next engine with this log brings it to its end`
     return new TxError('outcome-unknown', text, { cause: error, transaction: id })
   }
