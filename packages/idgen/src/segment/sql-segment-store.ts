@@ -201,6 +201,11 @@ export class SqlSegmentStore implements SegmentStore {
     )
     if (text === undefined) return undefined
     const end = BigInt(text)
+    // MySQL reports the insert id 0 for a table with a trigger, and every process would then issue the same ids.
+    if (end === 0n) {
+      const problem = `a trigger on ${this.#table} hides the ids that were taken: drop it, or under AT use a table whose name begins with lockstep_`
+      throw new IdError('invalid-option', problem)
+    }
     return { first: end - BigInt(count), last: end - 1n, end, step }
   }
 

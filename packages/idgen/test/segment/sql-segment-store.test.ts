@@ -3,6 +3,16 @@ import { SqlSegmentStore } from '../../src/segment/sql-segment-store.ts'
 import { sqliteOf, type TestDatabase } from '../sql/test-database.ts'
 import { segmentsHold } from './sql-suite.ts'
 
+test('a MySQL table whose trigger hides the insert id gives no ids', async () => {
+  const query = async () => ({
+    rows: [{ biz_tag: 'a', step: '10', max_id: '1' }],
+    changed: 1,
+    insertId: '0',
+  })
+  const store = new SqlSegmentStore({ database: { dialect: 'mysql', query } })
+  await expect(store.load('a')).rejects.toMatchObject({ code: 'invalid-option' })
+})
+
 describe('segments in SQLite', () => {
   let database: TestDatabase
   beforeAll(() => {
