@@ -32,10 +32,12 @@ export class TransactionError extends LockstepError<TransactionErrorCode> {
   override readonly name = 'TransactionError'
 
   constructor(code: TransactionErrorCode, message: string, options?: ErrorOptions) {
+    const cause = options?.cause
     super(code, message, {
-      kind: kinds[code],
+      // A participant whose database was down has not caused a conflict.
+      kind: code === 'rolled-back' && cause instanceof LockstepError ? cause.kind : kinds[code],
       maybeApplied: code === 'after-commit-failed',
-      cause: options?.cause,
+      cause,
     })
   }
 }

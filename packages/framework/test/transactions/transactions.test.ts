@@ -1,3 +1,4 @@
+import { LockstepError } from '@lockstep/process/async'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Aspect, autoProxyCreator } from '../../src/aop/index.ts'
@@ -177,6 +178,14 @@ test('an error that does not undo the changes still reaches the caller', async (
   expect(rows.committed).toEqual(['sold'])
   rows.commit = () => Promise.reject(new Error('the disk is full'))
   await expect(transactions.run(work, { undoes })).rejects.toThrow('the disk is full')
+})
+
+test("a rollback for a participant's failure has the kind of that failure", async () => {
+  const transactions = new Transactions(new Rows())
+  const down = new LockstepError('down', 'the database is down', { kind: 'unavailable' })
+  const failing = (): Promise<never> => transactions.run(() => Promise.reject(down))
+  const running = transactions.run(() => failing().catch(() => 1))
+  await expect(running).rejects.toMatchObject({ code: 'rolled-back', kind: 'unavailable' })
 })
 
 test('the refusals say what to do, and the hidden error is the cause', async () => {
