@@ -62,6 +62,10 @@ export {
   type ZooKeeperWorkerLeasesOptions,
 } from './worker/zookeeper-worker-leases.ts'
 export {
+  ZooKeeperSessionLeases,
+  type ZooKeeperSessionLeasesOptions,
+} from './worker/zookeeper-session-leases.ts'
+export {
   type RegisteredWorkerOptions,
   type RememberedWorker,
   registeredWorker,

@@ -19,6 +19,7 @@ import { LeasedWorker } from '../../src/worker/leased-worker.ts'
 import { RedisWorkerLeases } from '../../src/worker/redis-worker-leases.ts'
 import { SqlWorkerLeases } from '../../src/worker/sql-worker-leases.ts'
 import type { LentWorker, WorkerLeases } from '../../src/worker/worker-leases.ts'
+import { ZooKeeperSessionLeases } from '../../src/worker/zookeeper-session-leases.ts'
 import { ZooKeeperWorkerLeases } from '../../src/worker/zookeeper-worker-leases.ts'
 import { registriesHold } from '../worker/registry-suite.ts'
 import { expires, leasesHold, type OpenLeases } from '../worker/suite.ts'
@@ -147,6 +148,22 @@ describe.skipIf(!hasServer('zookeeper'))('worker ids from zookeeper', () => {
       last = Number(own.slice(-10))
     }
   }
+
+  test('a generator with sessions of its own goes on after its session has expired', async () => {
+    const way = await startTcpProxy(served.server.port)
+    const connect = () =>
+      createZooKeeperClient(`127.0.0.1:${way.port}`, { sessionTimeout: 4_000, spinDelay: 200 })
+    const leases = new ZooKeeperSessionLeases({ connect, path: `/w/${++opened}` })
+    const ids = await LeasedSnowflake.open({ leases })
+    const first = await ids.next()
+    way.cut()
+    await expect.poll(() => ids.workerId, { timeout: 60_000 }).toBeUndefined()
+    way.heal()
+    await expect.poll(() => ids.workerId, { timeout: 60_000 }).toBeDefined()
+    expect(await ids.next()).not.toBe(first)
+    await ids.close()
+    await way.close()
+  })
 
   test('the id of an earlier release with fewer workers is not lent again', async () => {
     const path = `/w/${++opened}`
