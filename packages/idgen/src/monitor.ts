@@ -1,6 +1,12 @@
-import { type Clock, systemClock } from '@lockstep/process'
+import {
+  type InterruptibleClock,
+  type Milliseconds,
+  setAlarm,
+  systemClock,
+} from '@lockstep/process'
 import { Outage, reportTo, tracedIn } from '@lockstep/process/internal'
 import type { Tracer } from '@lockstep/process/observe'
+import { IdError } from './id-error.ts'
 import type { IdObserver } from './observer.ts'
 
 /** Runs one request to a store, in a span, and reports a series of failures as one outage. */
@@ -9,8 +15,11 @@ export type Monitor = <Value>(request: () => Promise<Value>) => Promise<Value>
 interface MonitorOptions {
   readonly observer?: IdObserver | undefined
   readonly tracer?: Tracer | undefined
-  readonly clock?: Pick<Clock, 'elapsed'> | undefined
+  readonly clock?: InterruptibleClock | Pick<InterruptibleClock, 'elapsed'> | undefined
 }
+
+/** A Redis client queues requests while it is disconnected, so an outage may fail none of them. */
+const silenceMs: Milliseconds = 5_000
 
 const traced = tracedIn('idgen')
 
@@ -25,7 +34,12 @@ export function monitorOf(
   const inSpan: Monitor = (request) => traced(tracer, activity, attributes, request)
   if (report === undefined) return inSpan
   const outage = new Outage(report, activity, clock)
+  // The clock of a sequence only measures.
+  const timers = 'sleep' in clock ? clock : systemClock
+  const silent = (): void =>
+    outage.failed(new IdError('unavailable', `the store has not answered for ${silenceMs} ms`))
   return async (request) => {
+    const clearAlarm = setAlarm(timers, silenceMs, silent, { background: true })
     try {
       const value = await inSpan(request)
       outage.succeeded()
@@ -33,6 +47,8 @@ export function monitorOf(
     } catch (error) {
       outage.failed(error)
       throw error
+    } finally {
+      clearAlarm()
     }
   }
 }

@@ -5,11 +5,14 @@ import {
   reportRisks,
   type ServerRisk,
 } from '@lockstep/drivers/internal'
-import { orAborted, throwIfAborted } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
+import { tracerRule } from '@lockstep/process/internal'
+import type { Tracer } from '@lockstep/process/observe'
 import { RegressionGuard, type IdRange } from '../regression-guard.ts'
-import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
+import { batchFromStore, type IdGenerator, type NextOptions } from '../generator.ts'
 import { storeFailure } from '../id-error.ts'
+import { type Monitor, monitorOf } from '../monitor.ts'
+import { guardedIdObserver, type IdObserver } from '../observer.ts'
 import { checkIdOptions } from '../options.ts'
 
 /** Options of `RedisCounter`. */
@@ -22,6 +25,9 @@ export interface RedisCounterOptions {
    * default it causes one warning. `no-appendfsync-on-rewrite yes` is such a risk too.
    */
   readonly checksServer?: boolean
+  readonly observer?: IdObserver
+  /** An OpenTelemetry tracer. Each load from the store gets a span. */
+  readonly tracer?: Tracer
 }
 
 /**
@@ -68,6 +74,8 @@ export class RedisCounter implements IdGenerator<bigint> {
   readonly #checksServer: boolean | undefined
   readonly #key: string
   readonly #check: RedisCheck | undefined
+  readonly #observer: IdObserver | undefined
+  readonly #monitor: Monitor
   readonly #issued = new RegressionGuard()
 
   constructor(options: RedisCounterOptions) {
@@ -75,6 +83,8 @@ export class RedisCounter implements IdGenerator<bigint> {
       redis: option.required(option.any),
       key: option.required(option.text),
       checksServer: option.flag,
+      observer: option.any,
+      tracer: tracerRule,
     })
     const { checksServer } = options
     const redis = redisDriver(options.redis)
@@ -82,25 +92,26 @@ export class RedisCounter implements IdGenerator<bigint> {
     this.#checksServer = checksServer
     this.#check = checksServer === false ? undefined : checkOf(redis, checksServer)
     this.#key = options.key
+    this.#observer = guardedIdObserver(options.observer)
+    this.#monitor = monitorOf(options, 'load', options.key)
   }
 
-  next(options?: NextOptions): Promise<bigint> {
-    return this.#firstOf(1, options)
+  async next(options?: NextOptions): Promise<bigint> {
+    const [id] = await this.nextBatch(1, options)
+    return id as bigint
   }
 
-  async nextBatch(count: number, options?: NextOptions): Promise<readonly bigint[]> {
-    checkBatch(count)
-    if (count === 0) return []
-    const first = await this.#firstOf(count, options)
-    return Array.from({ length: count }, (_, index) => first + BigInt(index))
+  nextBatch(count: number, options?: NextOptions): Promise<readonly bigint[]> {
+    const take = () => this.#monitor(() => this.#take(count))
+    return batchFromStore(take, this.#observer, count, options)
   }
 
-  async #firstOf(count: number, { signal }: NextOptions = {}): Promise<bigint> {
-    throwIfAborted(signal)
-    const taken = this.#issued.take(`counter '${this.#key}'`, (after) =>
+  async #take(count: number): Promise<readonly bigint[]> {
+    const taken = await this.#issued.take(`counter '${this.#key}'`, (after) =>
       this.#request(count, after),
     )
-    return ((await orAborted(taken, signal)) as IdRange).first
+    const { first } = taken as IdRange
+    return Array.from({ length: count }, (_, index) => first + BigInt(index))
   }
 
   async #request(count: number, after: bigint): Promise<IdRange> {

@@ -219,7 +219,8 @@ export class MarkKeeper {
       return result
     } catch (cause) {
       const text = `the high-water mark could not be ${done}: check the place where it is kept, then try again`
-      throw withFact(new IdError('unavailable', text, { cause }), {
+      const kind = cause instanceof IdError ? cause.kind : 'unavailable'
+      throw withFact(new IdError('unavailable', text, { cause, kind }), {
         say: `error.not-${done}`,
         text,
       })
