@@ -61,6 +61,7 @@ export class Election {
   readonly #clock: InterruptibleClock
   readonly #report: Report | undefined
   readonly #outage: Outage | undefined
+  #wasDeposed = false
 
   constructor(options: ElectionOptions) {
     checkLockOptions(options, {
@@ -88,7 +89,8 @@ export class Election {
       try {
         const lock = await this.#locks.acquire(this.#name, { ...options, waitMs })
         this.#outage?.succeeded()
-        return leadershipOf(lock, this.#report)
+        if (this.#report !== undefined) this.#reportTerm(lock, this.#report)
+        return leadershipOf(lock)
       } catch (error) {
         await this.#pauseOrRethrow(error, options.signal)
       }
@@ -116,6 +118,16 @@ export class Election {
     }
   }
 
+  /** An election after a loss is the end of that failure, and so is logged. */
+  #reportTerm({ token, signal }: Lock, report: Report): void {
+    report('elected', this.#wasDeposed ? 'info' : 'debug', { token })
+    this.#wasDeposed = false
+    signal.addEventListener('abort', () => {
+      this.#wasDeposed = true
+      report('deposed', 'warn', { token, error: signal.reason })
+    })
+  }
+
   /** Pauses after a transient failure, and rethrows any other. */
   async #pauseOrRethrow(error: unknown, signal: AbortSignal | undefined): Promise<void> {
     signal?.throwIfAborted()
@@ -133,17 +145,10 @@ export class Election {
   }
 }
 
-function leadershipOf(lock: Lock, report: Report | undefined): Leadership {
-  const { token, signal } = lock
-  if (report !== undefined) {
-    report('elected', 'debug', { token })
-    signal.addEventListener('abort', () =>
-      report('deposed', 'warn', { token, error: signal.reason }),
-    )
-  }
+function leadershipOf(lock: Lock): Leadership {
   return {
-    term: token,
-    signal,
+    term: lock.token,
+    signal: lock.signal,
     isLeading: () => lock.isHeld(),
     resign: async () => void (await lock.release()),
   }
