@@ -8,6 +8,7 @@ function library(mistake?: string) {
   return {
     numbers: ['everyMs'],
     isObserved: true,
+    hasEvents: true,
     hasSignals: true,
     open({ clock, options, observe }) {
       if (mistake === 'lets NaN pass' && options.everyMs < 0) throw new RangeError('everyMs')
@@ -18,9 +19,13 @@ function library(mistake?: string) {
       const ended = new Cancellation()
       const keys = new Set()
       let requests = 0
+      const report = (level) =>
+        mistake !== 'reports nothing' &&
+        options.observer?.onEvent({ library: 'test', name: 'beat', level })
       const beat = async (signal) => {
         for (;;) {
           requests++
+          report(mistake === 'logs every retry' ? 'warn' : 'debug')
           await clock.sleep(60_000, { signal, background: true })
         }
       }
@@ -30,6 +35,7 @@ function library(mistake?: string) {
         closable: mistake === 'cannot be disposed' ? { close } : { [Symbol.asyncDispose]: close },
         async operate(count) {
           tell()
+          report(mistake === 'logs a success' ? 'info' : 'debug')
           if (mistake === 'leaks a listener') closed.addEventListener('abort', () => count)
           if (mistake === 'leaks a key') keys.add(count)
         },
@@ -66,6 +72,9 @@ test.for([
   ['leaves a timer', /await using/, /running: Timeout/],
   ['retries for ever', /retries/, /requests were sent after close/],
   ['trusts its observer', /observer/, /planted/],
+  ['reports nothing', /Observer/, /no event/],
+  ['logs a success', /Observer/, /success was logged/],
+  ['logs every retry', /Observer/, /outage logged/],
   ['leaks a listener', /leak/, /bytes behind/],
   ['leaks a key', /leak/, /keys were left/],
 ] as const)('a library that %s fails its case', async ([mistake, title, problem]) => {

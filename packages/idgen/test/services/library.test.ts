@@ -54,6 +54,7 @@ function generator(numbers: readonly string[], make, isObserved = true): Library
   return {
     numbers,
     isObserved,
+    hasEvents: true,
     async open({ clock, options, observe }: LibrarySetup) {
       const { database, outage, end } = sqlite()
       const observer = { issued: observe, loaded: observe, leased: observe, waited: observe }
@@ -140,14 +141,10 @@ const libraries: readonly [name: string, library: Library, operations?: number][
   ],
   [
     'RedisCounter',
-    generator(
-      [],
-      () => {
-        const next = counterAt()
-        return new RedisCounter({ redis: { eval: async () => [next()] }, key: 'orders' })
-      },
-      false,
-    ),
+    generator([], (options) => {
+      const next = counterAt()
+      return new RedisCounter({ redis: { eval: async () => [next()] }, key: 'orders', ...options })
+    }),
     fewer,
   ],
   [

@@ -44,8 +44,11 @@ function locksBy(numbers: readonly string[], make, isElection = false): Library 
   return {
     numbers,
     hasSignals: true,
-    open({ clock, options }) {
+    isObserved: true,
+    hasEvents: true,
+    open({ clock, options: given, observe }) {
       const server = new Switch()
+      const options = { observer: { onEvent: observe }, ...given }
       const { locks, keys } = make({ clock, ...options }, server)
       const electionOf = (name) => new Election({ locks, name, clock, ...options })
       const election = electionOf('leader')

@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { systemClock } from '@lockstep/process'
 import { LockstepError, messageOf } from '@lockstep/process/async'
+import type { ObservedEvent } from '@lockstep/process/observe'
 import type { Library, LibraryInstance, LibrarySetup } from './library.ts'
 import { retainedBytes, watchingHandles } from './resources.ts'
 import { WatchedClock } from './watched-clock.ts'
@@ -21,6 +22,9 @@ const fixedBytesMax = 500_000
 const sleepsSkipped = 50
 /** How long sockets may take to close. On a busy machine that is far more than a few turns of the event loop. */
 const closingMsMax = 3_000
+/** An outage lasts this many sleeps, and may log this many lines. */
+const outageSleeps = 200
+const outageLinesMax = 20
 /** Compiled code and caches stop growing, and a leak does not. So it must show in each of these runs. */
 const leakRunsMax = 3
 
@@ -36,6 +40,10 @@ export function libraryCases(library: Library, operations = 100_000): readonly L
     name: 'an observer that throws or rejects does no harm',
     run: () => survivesObservers(library),
   }
+  const reporting: LibraryCase = {
+    name: 'an Observer gets its events, and an outage logs only a few',
+    run: () => reportsEvents(library),
+  }
   const signalling: LibraryCase = {
     name: 'its signals work with fetch',
     run: () => hasRealSignals(library),
@@ -49,6 +57,7 @@ export function libraryCases(library: Library, operations = 100_000): readonly L
     { name: 'nothing keeps the program running after `await using`', run: () => closes(library) },
     { name: 'nothing retries after it is closed', run: () => endsRetries(library) },
     ...(library.isObserved === true ? [observed] : []),
+    ...(library.hasEvents === true ? [reporting] : []),
     {
       name: `${operations.toLocaleString('en')} operations leak no listener, timer or key`,
       run: () => leaksNothing(library, operations),
@@ -173,6 +182,25 @@ async function survivesObservers(library: Library): Promise<void> {
     assertTrue(calls > 0, 'no observer was called')
     assertTrue(unhandled === 0, "an observer's rejection would have ended the program")
   }
+}
+
+function reportsEvents(library: Library): Promise<void> {
+  const events: ObservedEvent[] = []
+  const observer = { onEvent: (event: ObservedEvent) => void events.push(event) }
+  const logged = (): readonly string[] =>
+    events.filter(({ level }) => level !== 'debug').map(({ name }) => name)
+  return using(library, { options: { observer } }, async (instance, clock) => {
+    // The first operation may meet a server that is starting.
+    await instance.operate(0)
+    await instance.operate(1)
+    const before = logged().length
+    await instance.operate(2)
+    assertTrue(logged().length === before, `a success was logged: ${logged().join(', ')}`)
+    await instance.outage?.()
+    await clock.skip(outageSleeps)
+    assertTrue(events.length > 0, 'the observer got no event')
+    assertTrue(logged().length <= outageLinesMax, `an outage logged ${logged().length} lines`)
+  })
 }
 
 function leaksNothing(library: Library, operations: number): Promise<void> {

@@ -35,6 +35,8 @@ export interface Library {
   readonly numbers: readonly string[]
   /** Whether it has hooks that only observe. */
   readonly isObserved?: boolean
+  /** Whether its option `observer` takes an `Observer`. */
+  readonly hasEvents?: boolean
   /** Whether it hands out signals. Its instances must then have `signals`. */
   readonly hasSignals?: boolean
   /** Constructs the library. If that fails, it must end what it has started, and rethrow. */

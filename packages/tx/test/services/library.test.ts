@@ -75,6 +75,7 @@ const coordinator = {
   numbers: ['patienceMs', 'recoverEveryMs', 'unfinishedMax'],
   hasSignals: true,
   isObserved: true,
+  hasEvents: true,
   async open({ clock, options, observe }) {
     const { ask, outage } = server()
     const signals = []
@@ -117,6 +118,7 @@ const sagas = {
   numbers: ['patienceMs', 'runningMax'],
   hasSignals: true,
   isObserved: true,
+  hasEvents: true,
   open({ clock, options, observe }) {
     const { ask, outage } = server()
     const signals = []
@@ -153,6 +155,7 @@ const relay = {
   hasSignals: true,
   numbers: ['pauseMs', 'attempts', 'publishTimeoutMs'],
   isObserved: true,
+  hasEvents: true,
   async open({ clock, options, observe }) {
     const { ask, outage } = server()
     const rows = []
@@ -268,6 +271,7 @@ const sqlSagas = {
   hasSignals: true,
   numbers: ['leaseMs', 'pollMs', 'keepMs', 'runningMax'],
   isObserved: true,
+  hasEvents: true,
   async open({ clock, options, observe }) {
     const { ask, outage } = server()
     const database = new DatabaseSync(':memory:')
@@ -294,6 +298,7 @@ const sqlSagas = {
 }
 
 const service = {
+  hasEvents: true,
   hasSignals: true,
   numbers: ['timeoutMs', 'orderTimeoutMs'],
   async open({ clock, options }) {
@@ -301,7 +306,7 @@ const service = {
     const signals = []
     const db = new TccResource(
       openFences(ask),
-      selling((signal) => (signals[0] = signal)),
+      selling((signal) => void (signals[0] = signal)),
     )
     const [own, callers] = Object.keys(options).some((name) => name.startsWith('order'))
       ? [{}, options]
