@@ -123,8 +123,8 @@ export class DatabaseSequence implements IdGenerator<bigint> {
   }
 
   nextBatch(count: number, options?: NextOptions): Promise<readonly bigint[]> {
-    const take = () => this.#monitor(() => this.#take(count))
-    return batchFromStore(take, this.#observer, count, options)
+    const load = () => this.#monitor(() => this.#take(count))
+    return batchFromStore(load, this.#observer, count, options)
   }
 
   /** Takes `count` ids, or none. */

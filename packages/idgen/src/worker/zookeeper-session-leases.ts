@@ -43,12 +43,12 @@ export class ZooKeeperSessionLeases implements WorkerLeases {
     } finally {
       if (lease === undefined) session.close()
     }
-    if (lease === undefined) return undefined
-    const { renew, release } = lease
-    return {
-      ...lease,
-      renew: async () => !session.ended.aborted && (await renew()),
-      release: () => release().finally(() => session.close()),
-    }
+    return (
+      lease && {
+        ...lease,
+        renew: async () => !session.ended.aborted && (await lease.renew()),
+        release: () => lease.release().finally(() => session.close()),
+      }
+    )
   }
 }

@@ -32,7 +32,8 @@ export function logObserver(logger: Logger = platform.console): Observer {
   }
 }
 
-function lineOf({ library, name, level: _, error, ...fields }: ObservedEvent): string {
+function lineOf(event: ObservedEvent): string {
+  const { library, name, level: _, error, ...fields } = event
   const pairs = Object.entries({ ...fields, ...(error !== undefined && fieldsOf(error)) })
     .filter(([, value]) => value !== undefined)
     .map(([key, value]) => `${quoted(key)}=${quoted(value)}`)

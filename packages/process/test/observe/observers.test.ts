@@ -11,7 +11,7 @@ import {
 const failure: ObservedEvent = { library: 'tx', name: 'rolled-back', level: 'warn' }
 const anyText = fc.oneof(
   fc.string({ unit: 'binary' }),
-  fc.string({ unit: fc.constantFrom(...'a =",{}\\\n\r\u001b\u0085\u2028茶') }),
+  fc.string({ unit: fc.constantFrom(...'a =",{}\\\n\r\u001b\u0085\u2028茶'.split('')) }),
 )
 
 function linesOf(...events: readonly ObservedEvent[]): string[] {

@@ -1,7 +1,6 @@
 import type { Clock } from '@lockstep/process'
 import { guardedObserver } from '@lockstep/process/async'
 import { Outage, Outages, type Report, reportTo } from '@lockstep/process/internal'
-import type { Committed } from './coordinator-options.ts'
 import type { TxObserver } from './observer.ts'
 import type { BranchEnd } from './resource.ts'
 import { TxError } from './tx-error.ts'
@@ -23,10 +22,7 @@ export class CoordinatorEvents {
   }
 
   /** Runs a transaction, and reports its outcome. */
-  outcomeOf<Value>(
-    transaction: string,
-    run: () => Promise<Committed<Value>>,
-  ): Promise<Committed<Value>> {
+  outcomeOf<Value>(transaction: string, run: () => Promise<Value>): Promise<Value> {
     const { report } = this
     if (report === undefined) return run()
     const beganMs = this.#clock.elapsed()

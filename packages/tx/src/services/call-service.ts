@@ -36,7 +36,11 @@ export async function callService(
   const json = exactJsonOf(body)
   // Fastify refuses an empty body of the type JSON.
   const content = json !== undefined && { 'content-type': 'application/json' }
-  const init = { method: 'POST', headers: { accept: 'application/json', ...content }, body: json }
+  const init = {
+    method: 'POST',
+    headers: { accept: 'application/json', ...content },
+    body: json ?? null,
+  }
   const reply = (await session.fetch(path, init).catch(rethrowWithResponse)) as Reply
   const { status } = reply
   // A test's own session has no exchange.

@@ -25,6 +25,7 @@ import type { Saga } from '../saga/definition.ts'
 import { soundSagaRules } from '../saga/rules.ts'
 import type { Finished } from '../saga/sagas.ts'
 import { type OpenedDatabase, openDatabase } from './embedded.ts'
+import { SagaEvents } from '../saga/saga-events.ts'
 import { Engines } from './engines.ts'
 import {
   type SqlSagasOptions,
@@ -111,7 +112,8 @@ export class SqlSagas {
   ) {
     const { name, clock = systemClock, pollMs = 500, tracer } = options
     const { leaseMs = 10_000, keepMs = 7 * dayMs, runningMax = 1_000 } = options
-    const observer = new WorkerEvents(options.observer, clock)
+    const observer = new SagaEvents(options.observer, clock)
+    const events = new WorkerEvents(options.observer, observer.report, clock)
     const incarnation = randomId(clock)
     this.#issuer = { kind: 'sql', name, store }
     this.#incarnation = incarnation
@@ -119,7 +121,7 @@ export class SqlSagas {
     this.#pollMs = pollMs
     this.#plans = plans
     this.#database = database
-    this.#stalled = (error) => observer.stalled(error)
+    this.#stalled = (error) => events.stalled(error)
     this.#table = new SagaTable(sql, name, incarnation, clock)
     // The steps may use the same pool, and the lease must not wait behind them.
     this.#engines = new Engines(
@@ -130,6 +132,7 @@ export class SqlSagas {
       table: this.#table,
       engines: this.#engines,
       stalled: this.#stalled,
+      events,
       onReleased: (row) => this.#onReleased(row),
       incarnation,
       plans,

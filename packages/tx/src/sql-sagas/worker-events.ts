@@ -1,23 +1,23 @@
 import type { Clock } from '@lockstep/process'
 import { guardedObserver } from '@lockstep/process/async'
-import { Outage } from '@lockstep/process/internal'
-import { SagaEvents } from '../saga/saga-events.ts'
+import { Outage, type Report } from '@lockstep/process/internal'
 import type { SqlSagaObserver } from './options.ts'
 
-/** Adds the events of an engine whose sagas are in a database. */
-export class WorkerEvents extends SagaEvents {
+/** The events that only an engine with a database has. */
+export class WorkerEvents {
   readonly #callbacks: Required<Pick<SqlSagaObserver, 'parked' | 'stalled'>>
+  readonly #report: Report | undefined
   readonly #store: Outage | undefined
 
-  constructor(observer: SqlSagaObserver | undefined, clock: Clock) {
-    super(observer, clock)
+  constructor(observer: SqlSagaObserver | undefined, report: Report | undefined, clock: Clock) {
+    this.#report = report
     this.#callbacks = guardedObserver(observer, ['parked', 'stalled'])
-    this.#store = this.report && new Outage(this.report, 'store', clock)
+    this.#store = report && new Outage(report, 'store', clock)
   }
 
   parked(saga: string): void {
     this.#callbacks.parked(saga)
-    this.report?.('parked', 'error', { transaction: saga })
+    this.#report?.('parked', 'error', { transaction: saga })
   }
 
   stalled(error: unknown): void {

@@ -13,7 +13,7 @@ export interface WorkerOptions extends ExecutionContext {
   readonly leaseMs: Milliseconds
   readonly keepMs: Milliseconds
   readonly runningMax: number
-  readonly observer: WorkerEvents
+  readonly events: WorkerEvents
   /** Is called when a saga has left this process. */
   readonly onReleased: (row: SagaRow) => void
 }
@@ -190,14 +190,14 @@ export class Worker {
   }
 
   async #cleanUp(): Promise<void> {
-    const { table, engines, clock, keepMs, observer } = this.#options
+    const { table, engines, clock, keepMs, events } = this.#options
     await engines.removeExpired()
     const parking = { isParked: true, plans: await engines.plans() }
     const states = ['running', 'waiting', 'compensating'] as const
     const ids = (await table.list({ states, parking, after: undefined, limit: pageMax })).map(
       ({ id }) => id,
     )
-    for (const id of ids) if (!this.#parked.has(id)) observer.parked(id)
+    for (const id of ids) if (!this.#parked.has(id)) events.parked(id)
     this.#parked = new Set(ids)
     const before = Math.max(0, clock.wall() - keepMs)
     while (!this.closing.aborted && (await table.removeEnded(before)));
@@ -211,7 +211,7 @@ export class Worker {
     return detached(async () => {
       while (!until.aborted) {
         await pause().catch(() => undefined)
-        if (!until.aborted) await this.#options.observer.attempt(work)
+        if (!until.aborted) await this.#options.events.attempt(work)
       }
     })
   }

@@ -10,7 +10,7 @@ import { handlerOf, isCall, Network, secret } from './network.ts'
 
 const transaction = 'lockstep/shop/life1/1'
 const soldOut = Object.assign(new Error('茶已售完'), { name: 'SoldOut', code: 'sold-out' })
-const failing = (error: unknown) => () => Promise.reject(error)
+const failing = (thrown: unknown) => () => Promise.reject(thrown)
 
 /** The shop calls `orders`, which calls `stock`, or it calls `stock` directly. */
 async function shopOf(work: (body: unknown) => Promise<unknown>) {
