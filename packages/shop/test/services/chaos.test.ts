@@ -108,11 +108,12 @@ async function sell(flags: readonly string[], atEnd: (end: () => Promise<unknown
   return { sale, audit, areRunning }
 }
 
-// Each mode takes over a minute, so only the long tests try all. `startServer('mariadb')` starts MySQL here.
-const modes = process.env['LOCKSTEP_LONG'] === '1' ? ['xa', 'at', 'tcc', 'saga'] : ['xa']
+// Each mode takes over a minute, so only the long tests try all of them on both servers.
+const modes =
+  process.env['LOCKSTEP_LONG'] === '1' ? ['xa', 'at', 'tcc', 'saga'] : [usesMysql ? 'xa' : 'tcc']
 
-describe.runIf(usesMysql && hasServer('redis')).for(modes)(
-  'the shop on MySQL and Redis in %s',
+describe.runIf(hasServer('mariadb') && hasServer('redis')).for(modes)(
+  'the shop on MySQL or MariaDB in %s',
   (mode) => {
     const timeout = 400_000
 
