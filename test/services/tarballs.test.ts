@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { globSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -30,7 +31,13 @@ const entryPoints = libraries.flatMap(entryPointsOf)
 
 beforeAll(async () => {
   const [tarball] = await Promise.all([packAllInOne(directory.path), pack(directory.path)])
-  await project.installAllInOne(tarball, ['typescript', '@types/node', '@electric-sql/pglite'])
+  await project.installAllInOne(tarball, [
+    'typescript',
+    '@types/node',
+    '@types/pg',
+    '@types/node-zookeeper-client',
+    '@electric-sql/pglite',
+  ])
 }, 600_000)
 
 afterAll(() => directory.remove())
@@ -118,6 +125,35 @@ describe('the examples in the READMEs', () => {
     const printed = await outputOf(dirname(file), process.execPath, [file])
     expect(printed.split('\n')).toEqual(promisedBy(one.code))
   })
+})
+
+test('the copied shop compiles strictly without a cast, and sells', async () => {
+  const printed = await project.run(machineNode, 'node_modules/.bin/lockstep', 'init', 'my shop')
+  expect(printed).toContain("npx tsc -p 'my shop'")
+  expect(await project.run('node_modules/.bin/tsc', '-p', 'my shop')).toBe('')
+  const sources = globSync(join(project.path, 'my shop/src/**/*.ts'))
+  const code = (await Promise.all(sources.map((path) => readFile(path, 'utf8')))).join('\n')
+  const statements = code.replaceAll(/\/\*[^]*?\*\/|\/\/.*|`[^`]*`|'.*?'|import \* as/g, '')
+  expect(statements).not.toMatch(/\bas\b|\bany\b|\w!\./)
+
+  const shop = spawn(machineNode, ['my shop/dist/node/main.js'], { cwd: project.path })
+  const closed = once(shop, 'close')
+  onTestFinished(async () => {
+    shop.kill('SIGKILL')
+    await closed
+  })
+  let output = ''
+  for (const stream of [shop.stdout, shop.stderr]) stream.on('data', (text) => (output += text))
+  await expect.poll(() => output, { timeout: 100_000 }).toMatch(/page: \S+\n/)
+  const response = await fetch(`${/page: (\S+)/.exec(output)?.[1]}/orders`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: '{ "buyer": 1 }',
+  })
+  expect(await response.json()).toMatchObject({ is: 'placed' })
+  await expect(
+    project.run(machineNode, 'node_modules/.bin/lockstep', 'init', 'my shop'),
+  ).rejects.toThrow('not empty')
 })
 
 describe('what only labs need is not installed', () => {

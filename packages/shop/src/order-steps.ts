@@ -1,7 +1,8 @@
 import type { IdGenerator } from '@lockstep/idgen'
 import type { AcquireOptions, Lock } from '@lockstep/lock'
-import type { Purchase } from './order.ts'
-import { SaleSteps, type Selling } from './sale-steps.ts'
+import type { Order, Purchase } from './order.ts'
+import { pay, type Selling, takeItem } from './sale-steps.ts'
+import type { AccountTable, OrderTable, StockTable } from './tables.ts'
 
 /** What the shop uses of `Locks`. */
 export interface ItemLocks {
@@ -25,11 +26,10 @@ export interface ItemLock {
 }
 
 /** The steps of an order. Each takes the purchase first, by which the aspect traces it. */
-export class OrderSteps extends SaleSteps {
+export class OrderSteps {
   readonly #parts: Parts
 
   constructor(parts: Parts) {
-    super(parts)
     this.#parts = parts
   }
 
@@ -42,5 +42,17 @@ export class OrderSteps extends SaleSteps {
     const { locks, options, isFenced } = this.#parts.lock
     const lock = await locks.acquire('item', options)
     return { release: () => lock.release(), ...(isFenced && { fence: { token: lock.token } }) }
+  }
+
+  takeItem(order: Order, stock: StockTable): Promise<void> {
+    return takeItem(order, stock, this.#parts)
+  }
+
+  pay(order: Order, accounts: AccountTable): Promise<void> {
+    return pay(order, accounts)
+  }
+
+  async record(order: Order, orders: OrderTable): Promise<void> {
+    await orders.insert(order)
   }
 }

@@ -1,5 +1,6 @@
+/** The rules of the stock and of the accounts. The simulator's order service and the real services both run them. */
 import { type Order, price, Refusal } from './order.ts'
-import type { AccountTable, OrderTable, StockTable } from './tables.ts'
+import type { AccountTable, StockTable } from './tables.ts'
 
 /** How the stock sells an item. */
 export interface Selling {
@@ -8,32 +9,19 @@ export interface Selling {
   checkRisk(order: Order): Promise<void>
 }
 
-/** The steps of an order that change a database, one for each. */
-export class SaleSteps {
-  readonly #selling: Selling
-
-  constructor(selling: Selling) {
-    this.#selling = selling
+/** Does not check that the lock is still held, because a pause could follow any such check. */
+export async function takeItem(order: Order, stock: StockTable, selling: Selling): Promise<void> {
+  if (selling.stock === 'conditional') {
+    await selling.checkRisk(order)
+    if (!(await stock.decrement(order))) throw new Refusal('sold-out')
+    return
   }
+  const count = await stock.count(order)
+  if (count <= 0) throw new Refusal('sold-out')
+  await selling.checkRisk(order)
+  await stock.setCount(order, count - 1)
+}
 
-  /** Does not check that the lock is still held, because a pause could follow any such check. */
-  async takeItem(order: Order, stock: StockTable): Promise<void> {
-    if (this.#selling.stock === 'conditional') {
-      await this.#selling.checkRisk(order)
-      if (!(await stock.decrement(order))) throw new Refusal('sold-out')
-      return
-    }
-    const count = await stock.count(order)
-    if (count <= 0) throw new Refusal('sold-out')
-    await this.#selling.checkRisk(order)
-    await stock.setCount(order, count - 1)
-  }
-
-  async pay(order: Order, accounts: AccountTable): Promise<void> {
-    if (!(await accounts.debit(order, price))) throw new Refusal('no-money')
-  }
-
-  async record(order: Order, orders: OrderTable): Promise<void> {
-    await orders.insert(order)
-  }
+export async function pay(order: Order, accounts: AccountTable): Promise<void> {
+  if (!(await accounts.debit(order, price))) throw new Refusal('no-money')
 }

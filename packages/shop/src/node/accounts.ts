@@ -4,10 +4,11 @@ import { controller, postMapping, requestBody } from '@lockstep/framework/mvc'
 import { Namespace, SqlSessionTemplate } from '@lockstep/framework/sql-session'
 import { twoPhaseAction } from '@lockstep/starter'
 import { type Order, price } from '../order.ts'
-import { SaleSteps } from '../sale-steps.ts'
+import { pay } from '../sale-steps.ts'
 import type { AccountTable } from '../tables.ts'
-import { OrderBody } from './requests.ts'
+import { OrderBody, refusals } from './requests.ts'
 import { seed } from './seed.ts'
+import type { Settings } from './settings.ts'
 
 export const accountTables = {
   account: 'buyer integer primary key, balance decimal(12, 2) not null',
@@ -37,16 +38,14 @@ const credit = statements.update<Payment>(
 
 class Accounts {
   readonly #sql: SqlSessionTemplate
-  readonly #steps: SaleSteps
   readonly #buyers: number
   readonly #table: AccountTable = {
     debit: async ({ buyer }, amount) =>
       (await this.#sql.update(debit, { buyer, amount })).rowCount === 1,
   }
 
-  constructor(sql: SqlSessionTemplate, steps: SaleSteps, buyers: number) {
+  constructor(sql: SqlSessionTemplate, buyers: number) {
     this.#sql = sql
-    this.#steps = steps
     this.#buyers = buyers
   }
 
@@ -58,7 +57,7 @@ class Accounts {
   }
 
   pay(order: Order): Promise<void> {
-    return this.#steps.pay(order, this.#table)
+    return pay(order, this.#table)
   }
 
   async refund({ buyer }: Order): Promise<void> {
@@ -67,10 +66,11 @@ class Accounts {
 }
 twoPhaseAction.on(Accounts, 'pay', { cancel: 'refund' })
 
-export function accountService(buyers: number): Configuration {
+export function accountService({ buyers }: Settings): Configuration {
   return {
     beans: [
-      component(Accounts, [SqlSessionTemplate, SaleSteps, constant(buyers)]),
+      component(Accounts, [SqlSessionTemplate, constant(buyers)]),
+      refusals,
       controller(Accounts, [
         postMapping('/pay', [requestBody(OrderBody)], (accounts, order) => accounts.pay(order)),
       ]),

@@ -2,7 +2,7 @@
 import type { ApplicationContext } from '@lockstep/framework/ioc'
 import { registerShutdownHook, WebServer } from '@lockstep/framework/node'
 import { messageOf } from '@lockstep/process/async'
-import { orders, participant } from './services.ts'
+import * as services from './services.ts'
 import { type Settings, settingsOf } from './settings.ts'
 import { removeFence } from './without-fence.ts'
 
@@ -26,12 +26,12 @@ async function close(): Promise<void> {
 async function run(settings: Settings): Promise<void> {
   const { only, isFenced } = settings
   if (!isFenced) removeFence()
-  if (only === 'stock' || only === 'accounts') await start(only, participant(settings, only))
+  if (only === 'stock' || only === 'accounts') await start(only, services[only](settings))
   else {
     const inner = { ...settings, port: 0 }
-    const stock = settings.stock ?? (await start('stock', participant(inner, 'stock')))
-    const accounts = settings.accounts ?? (await start('accounts', participant(inner, 'accounts')))
-    await start('orders, with the page', orders(settings, stock, accounts))
+    const stock = settings.stock ?? (await start('stock', services.stock(inner)))
+    const accounts = settings.accounts ?? (await start('accounts', services.accounts(inner)))
+    await start('orders, with the page', services.orders(settings, stock, accounts))
   }
   registerShutdownHook({ close })
 }

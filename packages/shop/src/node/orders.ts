@@ -9,6 +9,8 @@ import {
   ResponseEntity,
 } from '@lockstep/framework/mvc'
 import { SqlSessionTemplate } from '@lockstep/framework/sql-session'
+import { LeasedSnowflake } from '@lockstep/idgen'
+import type { Locks } from '@lockstep/lock'
 import { RemoteServices } from '@lockstep/starter'
 import { Checkout } from '../checkout.ts'
 import { OrderService } from '../order-service.ts'
@@ -17,12 +19,17 @@ import { OrderBook } from './order-book.ts'
 import { page } from './page.ts'
 import { PurchaseBody } from './requests.ts'
 import { checkoutBy, Sale } from './sale.ts'
+import type { Settings } from './settings.ts'
+import { sellingIn } from './stock.ts'
+import { plainLock } from './without-fence.ts'
 
 const statuses = { placed: 201, 'in-doubt': 202, refused: 409 }
 
-export function orderService(stockUrl: string): Configuration {
+export function orderService(settings: Settings, stockUrl: string, locks: Locks): Configuration {
+  const parts = { ...sellingIn(settings), ...(!settings.isFenced && plainLock(locks)) }
   return {
     beans: [
+      beanMethod(OrderSteps, [LeasedSnowflake], (ids) => new OrderSteps({ ...parts, ids })),
       component(OrderBook, [SqlSessionTemplate]),
       component(Sale, [RemoteServices, OrderSteps, OrderBook]),
       beanMethod(Checkout, [Sale], checkoutBy),

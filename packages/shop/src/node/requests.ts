@@ -1,5 +1,7 @@
-/** The bodies of the shop's requests. */
+/** The bodies of the shop's requests, and the response to a refused one. */
+import { exceptionHandler, ResponseEntity } from '@lockstep/framework/mvc'
 import * as v from 'valibot'
+import { Refusal } from '../order.ts'
 
 const Buyer = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1_000_000))
 
@@ -10,3 +12,8 @@ export const OrderBody = v.object({
   request: v.string(),
   buyer: Buyer,
 })
+
+export const refusals = exceptionHandler(
+  Refusal,
+  ({ reason }) => new ResponseEntity(409, { reason }),
+)

@@ -5,7 +5,7 @@ import { TxError } from '@lockstep/tx'
 import { ServiceCallError } from '@lockstep/tx/services'
 import type { Checkout } from '../checkout.ts'
 import { type Order, type Reason, Refusal } from '../order.ts'
-import type { SaleSteps } from '../sale-steps.ts'
+import type { OrderSteps } from '../order-steps.ts'
 import type { OrderBook } from './order-book.ts'
 
 /** A replica that crashes or pauses with the lock stops the sale for this long. */
@@ -14,10 +14,10 @@ export const lockMs = 2_000
 /** One global transaction over the three services. */
 export class Sale {
   readonly #services: RemoteServices
-  readonly #steps: SaleSteps
+  readonly #steps: OrderSteps
   readonly #book: OrderBook
 
-  constructor(services: RemoteServices, steps: SaleSteps, book: OrderBook) {
+  constructor(services: RemoteServices, steps: OrderSteps, book: OrderBook) {
     this.#services = services
     this.#steps = steps
     this.#book = book

@@ -1,13 +1,15 @@
 /** The stock service: it takes an item for an order, and gives it back if the order fails. */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { component, type Configuration, constant } from '@lockstep/framework/ioc'
 import { controller, getMapping, postMapping, requestBody } from '@lockstep/framework/mvc'
 import { Namespace, SqlSessionTemplate } from '@lockstep/framework/sql-session'
 import { locked, twoPhaseAction } from '@lockstep/starter'
 import type { Order } from '../order.ts'
-import { SaleSteps } from '../sale-steps.ts'
+import { type Selling, takeItem } from '../sale-steps.ts'
 import type { StockTable } from '../tables.ts'
-import { OrderBody } from './requests.ts'
+import { OrderBody, refusals } from './requests.ts'
 import { seed } from './seed.ts'
+import type { Settings } from './settings.ts'
 
 export const stockTables = { stock: 'item varchar(64) primary key, amount integer not null' }
 
@@ -35,7 +37,7 @@ const increment = statements.update(
 
 export class Stock {
   readonly #sql: SqlSessionTemplate
-  readonly #steps: SaleSteps
+  readonly #selling: Selling
   readonly #items: number
   readonly #table: StockTable = {
     count: () => this.left(),
@@ -43,9 +45,9 @@ export class Stock {
     decrement: async () => (await this.#sql.update(decrement, undefined)).rowCount === 1,
   }
 
-  constructor(sql: SqlSessionTemplate, steps: SaleSteps, items: number) {
+  constructor(sql: SqlSessionTemplate, selling: Selling, items: number) {
     this.#sql = sql
-    this.#steps = steps
+    this.#selling = selling
     this.#items = items
   }
 
@@ -58,7 +60,7 @@ export class Stock {
   }
 
   take(order: Order): Promise<void> {
-    return this.#steps.takeItem(order, this.#table)
+    return takeItem(order, this.#table, this.#selling)
   }
 
   async giveBack(): Promise<void> {
@@ -69,10 +71,20 @@ export class Stock {
 locked.on(Stock, 'take', { resource: () => 'tea' })
 twoPhaseAction.on(Stock, 'take', { cancel: 'giveBack' })
 
-export function stockService(items: number): Configuration {
+/** A read and then a write, which is safe only under the lock and its fence. */
+export function sellingIn(settings: Settings): Selling {
+  return { stock: 'read-then-write', checkRisk: () => sleep(settings['risk-ms']) }
+}
+
+export function stockService(settings: Settings): Configuration {
   return {
     beans: [
-      component(Stock, [SqlSessionTemplate, SaleSteps, constant(items)]),
+      component(Stock, [
+        SqlSessionTemplate,
+        constant(sellingIn(settings)),
+        constant(settings.items),
+      ]),
+      refusals,
       controller(Stock, [
         postMapping('/take', [requestBody(OrderBody)], (stock, order) => stock.take(order)),
         getMapping('/stock', [], async (stock) => ({ left: await stock.left() })),

@@ -2,7 +2,7 @@ import type { TimedFault } from '@lockstep/process'
 import { evenly } from '@lockstep/sim'
 import { audited, holds, type Lesson, naive, sale, staging } from './steady.ts'
 
-const takeItem = 'packages/shop/src/sale-steps.ts#SaleSteps.takeItem'
+const takeItem = 'packages/shop/src/sale-steps.ts#takeItem'
 const isOversold = { is: 'violated', by: 'nothing oversold' } as const
 
 const oversold: Lesson = {
