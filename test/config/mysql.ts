@@ -6,9 +6,6 @@ import type { Reporter } from 'vitest/node'
 import { repository } from './base.ts'
 import services from './services.ts'
 
-if (!process.env['LOCKSTEP_MYSQL_BIN'])
-  throw new Error('LOCKSTEP_MYSQL_BIN must name the folder of mysqld. See CONTRIBUTING.md.')
-
 const title = /mariadb|mysql/i
 const files = globSync(services.test?.include ?? [], { cwd: repository }).filter((file) =>
   readFileSync(join(repository, file), 'utf8').includes("'mariadb"),
@@ -38,8 +35,16 @@ const withoutOtherServers: Reporter = {
   },
 }
 
+/** Without the variable, MariaDB would pass in MySQL's name. Knip loads this file too, so only a run checks it. */
+const requireMysql: Reporter = {
+  onInit() {
+    if (!process.env['LOCKSTEP_MYSQL_BIN'])
+      throw new Error('LOCKSTEP_MYSQL_BIN must name the folder of mysqld. See CONTRIBUTING.md.')
+  },
+}
+
 /** The service tests of MariaDB, with MySQL in its place: `npm run test:mysql`. */
 export default mergeConfig(
   { ...services, test: { ...services.test, include: files } },
-  { test: { testNamePattern: title, reporters: [withoutOtherServers] } },
+  { test: { testNamePattern: title, reporters: [requireMysql, withoutOtherServers] } },
 )

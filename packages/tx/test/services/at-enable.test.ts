@@ -56,6 +56,7 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
       () => new SqlFences(pool).create(),
       () => new Outbox(pool).create(),
     ]
+    await root.query('set global log_bin_trust_function_creators = 0')
     for (const call of calls(app))
       await expect(call()).rejects.toMatchObject(refusedWith('may create tables'))
     for (const call of [...calls(root), ...calls(app)]) await call()
@@ -72,19 +73,13 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
     const { root, account } = await shop()
     await mysqlAtResource(root).enable()
     const at = mysqlAtResource(await account(''))
-    const remedy = refusedWith('GRANT TRIGGER')
-    if (usesMysql) {
-      await expect(at.enable()).rejects.toMatchObject(remedy)
-      await expect(promised(at, spend)).rejects.toThrow('cannot see its triggers')
-    } else {
-      await at.enable()
-      await undo(at, await promised(at, spend))
-    }
+    const outcomeOf = (call: Promise<unknown>) => call.then(() => 'works', String)
+    expect([
+      await outcomeOf(at.enable()),
+      await outcomeOf(promised(at, spend).then((id) => undo(at, id))),
+    ]).toEqual(usesMysql ? [/GRANT TRIGGER/, /cannot see its triggers/] : ['works', 'works'])
     await root.query('set global log_bin_trust_function_creators = 1')
-    const disabling = at
-      .disable()
-      .finally(() => root.query('set global log_bin_trust_function_creators = 0'))
-    await expect(disabling).rejects.toMatchObject(remedy)
+    await expect(at.disable()).rejects.toMatchObject(refusedWith('GRANT TRIGGER'))
     expect(await moneyIn(root)).toEqual([{ money: 100 }])
   })
 
@@ -133,9 +128,9 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
     const { root } = await shop()
     const at = mysqlAtResource(root)
     await at.enable()
-    let isRunning = true
+    const ending = new AbortController()
     const spending = (async () => {
-      while (isRunning) await undo(at, await promised(at, spend))
+      while (!ending.signal.aborted) await undo(at, await promised(at, spend))
     })()
     await root.query('create table stock (id int primary key)')
     for (const column of ['a', 'b', 'c']) {
@@ -143,7 +138,7 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
       await Promise.all([1, 2, 3, 4].map(() => mysqlAtResource(root).enable()))
       await undo(at, await promised(mysqlAtResource(root), 'insert into stock (id) values (1)'))
     }
-    isRunning = false
+    ending.abort()
     await spending
     expect([await moneyIn(root), await rowsOf(root, 'select * from stock')]).toEqual([
       [{ money: 100 }],
@@ -166,8 +161,8 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
       'create table staff (id int primary key, boss int, foreign key (boss) references staff (id))',
     )
     const at = mysqlAtResource(pool)
-    const undoAfter = async (own: string, foreign: string, failure: string) => {
-      const id = await promised(at, own)
+    const undoAfter = async (change: string, foreign: string, failure: string) => {
+      const id = await promised(at, change)
       await pool.query(foreign)
       await expect(undo(at, id)).rejects.toThrow(failure)
     }
@@ -187,8 +182,9 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
     }
   })
 
-  if (!usesMysql)
-    test('the triggers of earlier releases are up to date', async () => {
+  test.each(usesMysql ? [] : ['MariaDB'])(
+    'the triggers of earlier releases in %s are up to date',
+    async () => {
       const { root } = await shop()
       await root.query(
         'create table kinds (id int primary key, a double, b json, c timestamp null)',
@@ -207,7 +203,8 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
         'lockstep_insert_slwuh9j',
         'lockstep_update_6ui34tui',
       ])
-    })
+    },
+  )
 })
 
 describe.skipIf(!hasServer('postgres'))('in PostgreSQL', () => {

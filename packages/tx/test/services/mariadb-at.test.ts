@@ -227,8 +227,10 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB with undo records', () => {
         fc.float({ ...finite, min: -(2 ** 127), max: 2 ** 127 }),
       )
       const restores = fc.asyncProperty(fc.array(numbers, { minLength: 50 }), async (pairs) => {
-        const values = pairs.map((pair, id) => `(${id}, ${pair.map((one) => one.toExponential())})`)
-        await rows(`replace into reading values ${values}`)
+        const values = pairs.map(
+          (pair, id) => `(${id}, ${pair.map((one) => one.toExponential()).join()})`,
+        )
+        await rows(`replace into reading values ${values.join()}`)
         const before = await rows('select * from reading')
         await undo(at, await promised(at, 'delete from reading'))
         expect(await rows('select * from reading')).toEqual(before)
@@ -293,7 +295,7 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB with undo records', () => {
       ])
     })
 
-    if (usesMysql) {
+    describe.each(usesMysql ? ['MySQL'] : [])('what only %s has', () => {
       test('a primary key with a generated column is refused', async () => {
         await rows(
           'create table half (a int, b int, c int as (b div 2) stored, primary key (a, c))',
@@ -309,7 +311,8 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB with undo records', () => {
       test('a primary key that the server has added invisibly is a key like any other', async () => {
         await rows('set global sql_generate_invisible_primary_key = 1')
         const own = createPool(fixture.server.url.replace(/\w+$/, 'own'))
-        await own.query('create table note (body text)').finally(() => own.end())
+        onTestFinished(() => own.end())
+        await own.query('create table note (body text)')
         await rows('set global sql_generate_invisible_primary_key = 0')
         await rows("insert into note values ('a'), ('a')")
         const at = mysqlAtResource(pool)
@@ -319,7 +322,7 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB with undo records', () => {
           [1, 2].map((id) => ({ id, body: 'a' })),
         )
       })
-    }
+    })
 
     describe('beside another database', () => {
       beforeAll(async () => {
