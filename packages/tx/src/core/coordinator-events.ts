@@ -1,7 +1,6 @@
 import type { Clock } from '@lockstep/process'
 import { guardedObserver } from '@lockstep/process/async'
-import { Outages, type Report, reportTo } from '@lockstep/process/internal'
-import type { Committed } from './coordinator-options.ts'
+import { Outage, Outages, type Report, reportTo } from '@lockstep/process/internal'
 import type { TxObserver } from './observer.ts'
 import type { BranchEnd } from './resource.ts'
 import { TxError } from './tx-error.ts'
@@ -12,19 +11,18 @@ export class CoordinatorEvents {
   readonly #callbacks: Required<Omit<TxObserver, 'onEvent'>>
   readonly #clock: Clock
   readonly #scans: Outages | undefined
+  readonly #saves: Outage | undefined
 
   constructor(observer: TxObserver | undefined, clock: Clock) {
     this.report = reportTo(observer, 'tx')
     this.#callbacks = guardedObserver(observer, ['decided', 'recovered', 'damaged', 'failed'])
     this.#clock = clock
     this.#scans = this.report && new Outages(this.report, 'recovery', clock)
+    this.#saves = this.report && new Outage(this.report, 'log', clock)
   }
 
   /** Runs a transaction, and reports its outcome. */
-  outcomeOf<Value>(
-    transaction: string,
-    run: () => Promise<Committed<Value>>,
-  ): Promise<Committed<Value>> {
+  outcomeOf<Value>(transaction: string, run: () => Promise<Value>): Promise<Value> {
     const { report } = this
     if (report === undefined) return run()
     const beganMs = this.#clock.elapsed()
@@ -66,6 +64,15 @@ export class CoordinatorEvents {
   failed(resource: string, error: unknown): void {
     this.#callbacks.failed(resource, error)
     this.#scans?.of(resource).failed(error)
+  }
+
+  logFailed(transaction: string, error: unknown): void {
+    this.#callbacks.failed('decision log', error)
+    this.#saves?.failed(error, { transaction })
+  }
+
+  logResumed(): void {
+    this.#saves?.succeeded()
   }
 
   /** A scan of the resource has ended without a failure. */
