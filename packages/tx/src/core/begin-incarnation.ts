@@ -4,6 +4,7 @@ import type { CoordinatorOptions } from './coordinator-options.ts'
 import type { Remembered } from './decision-log.ts'
 import type { Resource, Resources } from './resource.ts'
 import { TxError } from './tx-error.ts'
+import { endRetriesOn } from './unsaved-decisions.ts'
 
 /**
  * Begins a new incarnation of the log, unless the resources could not complete its transactions. Then this
@@ -25,6 +26,7 @@ export async function beginIncarnation(
   )
   if (checks.length > 0)
     await endsWithin(Promise.all(checks), { clock, timeoutMs: patienceMs }).catch(refuse)
+  endRetriesOn(log)
   const recovered = await log.begin()
   const needed = recovered.decisions.flatMap(({ branches, last }) => branches.concat(last ?? []))
   const missing = needed.find(

@@ -13,7 +13,7 @@
  * 2. A successor reads the decision, and commits one branch.
  * 3. The second save is refused. A rollback would now undo the other branch.
  */
-import { type InterruptibleClock, orAborted, type Signal } from '@lockstep/process'
+import { Cancellation, type InterruptibleClock, orAborted, type Signal } from '@lockstep/process'
 import { type BackoffOptions, backoffMs } from '@lockstep/process/async'
 import type { CoordinatorEvents } from './coordinator-events.ts'
 import type { Decision, DecisionLog } from './decision-log.ts'
@@ -33,16 +33,30 @@ interface UnsavedOptions {
 
 const backoff: BackoffOptions = { firstMs: 100, longestMs: 1_000 }
 
+/** Ends the retries of the coordinator that has opened a log last. */
+const retries = new WeakMap<DecisionLog, Cancellation>()
+
+/**
+ * Call this before a log begins an incarnation. If the application opens a second coordinator on the same object,
+ * the log cannot tell their saves apart, and would accept a decision that the second one has rolled back.
+ */
+export function endRetriesOn(log: DecisionLog): void {
+  retries.get(log)?.cancel()
+}
+
 /** Saves failed decisions again, one at a time. */
 export class UnsavedDecisions {
   /** The log's last error, while any decision is unsaved. */
   failure: { readonly cause: unknown } | undefined
   readonly #options: UnsavedOptions
+  readonly #ending = new Cancellation()
   /** Bounded by the transactions that were running, because no new one begins during a `failure`. */
   readonly #queue = new Set<Decision>()
 
   constructor(options: UnsavedOptions) {
     this.#options = options
+    retries.set(options.log, this.#ending)
+    options.closing.addEventListener('abort', () => this.#ending.cancel())
   }
 
   add(decision: Decision, cause: unknown): void {
@@ -54,7 +68,8 @@ export class UnsavedDecisions {
 
   /** Never rejects. */
   async #saveAll(): Promise<void> {
-    const { log, clock, closing, onSaved } = this.#options
+    const { log, clock, onSaved } = this.#options
+    const ending = this.#ending
     let pauses = 0
     let pausesFirst = true
     // The loop also visits what is added meanwhile.
@@ -62,12 +77,12 @@ export class UnsavedDecisions {
       try {
         if (pausesFirst) {
           const pauseMs = backoffMs(backoff, pauses++, jitterOf(clock))
-          await clock.sleep(pauseMs, { signal: closing, background: true })
+          await clock.sleep(pauseMs, { signal: ending, background: true })
         }
-        if (closing.aborted || log.isBroken === true) return
-        await orAborted(log.save(decision), closing)
+        if (ending.aborted || log.isBroken === true) return
+        await orAborted(log.save(decision), ending)
       } catch (cause) {
-        if (closing.aborted || !this.#failed(decision, cause)) return
+        if (ending.aborted || !this.#failed(decision, cause)) return
         // To the back, so that a decision which the log always refuses does not hold up the others.
         this.#queue.delete(decision)
         this.#queue.add(decision)

@@ -117,8 +117,10 @@ export class RaftLog implements DecisionLog {
 
   save(decision: Decision): Promise<void> {
     const key = this.#decisionKey(decision.transaction)
+    // Every attempt belongs to this incarnation, even if this object begins another one meanwhile.
+    const revision = this.#revision
     return saveWithRetries(this.#options, this.#lease.ending, async () => {
-      const outcome = await this.#write(key, JSON.stringify(decision))
+      const outcome = await this.#write(key, JSON.stringify(decision), revision)
       if (outcome.type === 'ok') return outcome.value.succeeded ? 'saved' : 'fenced'
       const error = new TxError('outcome-unknown', outcome.text)
       return { error, maybeApplied: outcome.type === 'unknown' }
@@ -158,8 +160,9 @@ export class RaftLog implements DecisionLog {
   #write(
     key: string,
     value: string,
+    revision: number = this.#revision,
   ): Promise<Outcome<{ readonly revision: number; readonly succeeded: boolean }>> {
-    const than = { is: 'equal', target: 'modRevision', than: this.#revision } as const
+    const than = { is: 'equal', target: 'modRevision', than: revision } as const
     return this.#options.store.try.txn({
       compare: [{ key: this.#incarnationsKey, ...than }],
       success: [{ type: 'put', key, value }],

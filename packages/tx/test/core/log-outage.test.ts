@@ -4,7 +4,7 @@ import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { RecordingObserver } from '../../../process/test/observe/recording-observer.ts'
 import { Coordinator, RaftLog, type RaftStore, RecordedDecisions } from '../../src/index.ts'
 import type { DecisionLog } from '../../src/index.ts'
-import { MemoryResource } from '../memory-resource.ts'
+import { MemoryLog, MemoryResource } from '../memory-resource.ts'
 
 /** With `losing`, the store does what it is asked, and its responses get lost. */
 type Link = 'up' | 'refusing' | 'losing' | 'hanging'
@@ -76,7 +76,7 @@ function worldOf({ hasLast = false } = {}) {
           () => 'committed',
           ({ code }) => code,
         )
-    return { coordinator, link, observer, transfer }
+    return { coordinator, log, link, observer, transfer }
   }
   const ends = () => Object.values(resources).map((one) => [...one.ends.values()].join())
   return { time, keys, resources, open, ends }
@@ -148,6 +148,35 @@ test('scenario 49: a coordinator that is replaced during the outage leaves its b
     }),
     { numRuns: 20 },
   )
+})
+
+test.each([5_000, 15_000])(
+  'a coordinator that is opened again on the same log object after %i ms silences the first one',
+  async (afterMs) => {
+    const { time, keys, open, ends } = worldOf()
+    const first = await open()
+    first.link.is = 'refusing'
+    void first.transfer()
+    await time.run(afterMs)
+    first.link.is = 'up'
+    const second = await open({}, first.log)
+    await time.run(5_000)
+    expect([ends(), keys.decisions]).toEqual([['rolled-back', 'rolled-back'], 0])
+    expect(await first.transfer()).not.toBe('committed')
+    expect(await second.transfer()).toBe('committed')
+  },
+)
+
+test('the same holds if the first one is between two saves', async () => {
+  const { time, open, ends } = worldOf()
+  const log = new MemoryLog()
+  const first = await open({}, log)
+  log.onSave = () => expect.unreachable('down')
+  await first.transfer()
+  log.onSave = undefined
+  await open({}, log)
+  await time.run(5_000)
+  expect([ends(), await first.transfer()]).toEqual([['rolled-back', 'rolled-back'], 'log-failed'])
 })
 
 test('a decision with a last resource is rolled back, and the log forgets it once it is back', async () => {
