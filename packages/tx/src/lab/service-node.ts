@@ -12,7 +12,7 @@ import type { Resource } from '../core/resource.ts'
 import type { ServiceRules } from '../services/rules.ts'
 import { Service } from '../services/service.ts'
 import { messageIn } from '../services/token.ts'
-import { transactionHeader, voteSchema } from '../services/wire.ts'
+import { transactionHeader, voteHeader, voteSchema } from '../services/wire.ts'
 import type { Layout, TxLabConfig } from './config.ts'
 import type { ApplicationRules } from './flaws.ts'
 import type { CallReply, Call, PhaseTwoReply, PhaseTwoCall } from './messages.ts'
@@ -81,7 +81,9 @@ export class ServiceNode implements Process {
   async #work(from: NodeId, call: Call): Promise<void> {
     let vote = ''
     const request = { headers: { [transactionHeader]: call.token } }
-    const response = { setHeader: (_: string, value: string) => (vote = value) }
+    const response = {
+      setHeader: (name: string, value: string) => name === voteHeader && (vote = value),
+    }
     const refusal = await this.#service
       .join(request, response, async (transaction) => {
         this.#working.set(call, transaction.id)
