@@ -71,11 +71,11 @@ export class IdError extends LockstepError<IdErrorCode> {
 export function storeFailure(problem: string, cause: unknown): IdError {
   if (cause instanceof IdError) return cause
   const text = `${problem}: ${messageOf(cause)}`
+  if (cause instanceof LockstepError && /^unsupported-|^missing-privilege$/.test(cause.code))
+    return new IdError('invalid-option', text, { cause })
   const remedy = remedyFor(cause)
-  if (remedy !== undefined) return new IdError('invalid-option', `${text}: ${remedy}`, { cause })
-  const isSetup =
-    cause instanceof LockstepError && /^unsupported-|^missing-privilege$/.test(cause.code)
-  return new IdError(isSetup ? 'invalid-option' : 'unavailable', text, { cause })
+  if (remedy === undefined) return new IdError('unavailable', text, { cause })
+  return new IdError('invalid-option', `${text}: ${remedy}`, { cause })
 }
 
 /** The remedy if a server has refused its user a request, which no retry changes. */

@@ -18,7 +18,6 @@ const creating = (form: string): RegExp =>
 const relation = creating(`(table|sequence) if not exists ${name}`)
 const schema = creating(`schema if not exists ${name}`)
 const index = creating(`(?:unique )?index if not exists ${name} on ${name}`)
-const routine = creating(`or replace function ${name}`)
 
 /**
  * Resolves if everything that `sql` creates exists already. `denial` is the server's refusal to run it.
@@ -82,11 +81,5 @@ function postgresLookupOf(statement: string): Lookup | undefined {
       where indrelid = to_regclass($2) and relname = (parse_ident($1))[1]`
     return { object: `the index ${key}`, sql, values: [key, table] }
   }
-  const [, called] = routine.exec(statement) ?? []
-  const bodyAt = codeOf(statement, 'postgres').search(/(?<=\bas)\s+$/i)
-  if (called === undefined || bodyAt < 0) return undefined
-  // A function of another release has another body, and must be replaced.
-  const sql = `select 1 from pg_proc join pg_namespace on pg_namespace.oid = pronamespace
-    where array[nspname, proname]::text[] = parse_ident($1) and prosrc = ${statement.slice(bodyAt)}`
-  return { object: `this release's function ${called}`, sql, values: [called] }
+  return undefined
 }

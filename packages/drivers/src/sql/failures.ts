@@ -68,12 +68,14 @@ export function sqlFailureOf(error: unknown): SqlFailure | undefined {
   return byCode.get(code)
 }
 
-/** Whether PostgreSQL or MySQL refused a statement for a missing privilege on a table or schema. */
+const denials: ReadonlySet<unknown> = new Set([
+  '42501',
+  'ER_TABLEACCESS_DENIED_ERROR',
+  'ER_DBACCESS_DENIED_ERROR',
+  'missing-privilege',
+])
+
+/** Whether PostgreSQL, MySQL or a driver's `create` refused a statement for a missing privilege on a table or schema. */
 export function isPermissionDenied(error: unknown): boolean {
-  const code: unknown = Reflect.get(Object(error), 'code')
-  return (
-    code === '42501' ||
-    code === 'ER_TABLEACCESS_DENIED_ERROR' ||
-    code === 'ER_DBACCESS_DENIED_ERROR'
-  )
+  return denials.has(Reflect.get(Object(error), 'code'))
 }

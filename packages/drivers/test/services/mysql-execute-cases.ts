@@ -112,7 +112,7 @@ export function executeCases(poolOf: () => Pool): void {
       (await countOf('Com_stmt_prepare')) - (await countOf('Com_stmt_reprepare'))
     const before = await preparedSoFar()
     for (let length = 1; length <= 200; length++) {
-      await rowsOf(`select 1 in (${Array(length).fill('?')})`, Array(length).fill('a'))
+      await rowsOf(`select 1 in (${Array(length).fill('?').join()})`, Array(length).fill('a'))
       await rowsOf('select ?', ['frequent'])
     }
     const prepared = await preparedSoFar()

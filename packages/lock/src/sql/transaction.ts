@@ -70,8 +70,9 @@ async function withinSavepoint<Result>(
   database: SqlRunner,
   work: (database: SqlRunner) => Promise<Result>,
 ): Promise<Result> {
-  const refuse = (error: unknown): Promise<never> =>
-    Promise.reject(storeFailure(needsTransaction, error))
+  const refuse = (error: unknown): never => {
+    throw storeFailure(needsTransaction, error)
+  }
   await database.query('savepoint lock_fence').catch(refuse)
   const result = await work(database)
   // Without a transaction, or on another connection, there is no such savepoint.

@@ -2,14 +2,7 @@
 import { type SqlClient, sqlDriver } from '@lockstep/drivers'
 import { createPostgresLocks, createSqlFence, postgresLocks } from '@lockstep/lock'
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
-import {
-  LastResource,
-  Outbox,
-  PostgresAtResource,
-  PostgresLog,
-  Saga,
-  SqlFences,
-} from '@lockstep/tx'
+import { LastResource, Outbox, PostgresLog, Saga, SqlFences } from '@lockstep/tx'
 import { SqlSagas } from '@lockstep/tx/sql-sagas'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
@@ -104,7 +97,7 @@ for (const kind of ['postgres', 'mariadb'] as const) {
       async ([, create]) => {
         await expect(create(restricted)).rejects.toMatchObject({
           kind: 'invalid',
-          message: expect.stringContaining('as the owner of the schema'),
+          message: expect.stringMatching(/Make (?:this|the same) call once/),
         })
         await Promise.all([create(owner), create(owner)])
         for (const sql of grant) await sqlDriver(owner).query(sql)
@@ -121,28 +114,30 @@ for (const kind of ['postgres', 'mariadb'] as const) {
     })
 
     describe.runIf(kind === 'postgres')('only here', () => {
-      test('AT is enabled by a restricted role if nothing must change', async () => {
-        const enable = (pool: Pool) => PostgresAtResource.enable(pool as pg.Pool, ['lock_fences'])
-        const refusal = { code: 'missing-privilege' }
-        await createSqlFence(owner)
-        await expect(enable(restricted)).rejects.toMatchObject(refusal)
-        await PostgresAtResource.enable(owner as pg.Pool, [])
-        await sqlDriver(owner).query('grant usage on schema lockstep to shop')
-        await expect(enable(restricted)).rejects.toMatchObject(refusal)
-        await enable(owner)
-        await enable(restricted)
-        await sqlDriver(owner).query(`create or replace function lockstep.forget(own text)
-          returns boolean language sql as 'select false'`)
-        await expect(enable(restricted)).rejects.toThrow('function lockstep.forget')
+      test('the rule holds for schemas and indexes too', async () => {
+        const statements = [
+          'create schema if not exists "Audit"',
+          'create table if not exists "Audit".entry (id int)',
+          '-- A comment; \ncreate index if not exists by_id on "Audit".entry (id)',
+        ]
+        for (const [at, sql] of statements.entries()) {
+          const create = (pool: Pool) =>
+            sqlDriver(pool).create(statements.slice(0, at).concat(sql).join(';'))
+          await expect(create(restricted)).rejects.toMatchObject({ code: 'missing-privilege' })
+          await create(owner)
+          await sqlDriver(owner).query('grant usage on schema "Audit" to shop')
+          await create(restricted)
+        }
       })
 
       test('locks and native sequences need no connection of the pool', async () => {
         await createPostgresLocks(owner)
         await sqlDriver(owner).query('create sequence native')
         await using locks = postgresLocks({ database: owner, answerMs: 60_000 })
-        await using _tea = await locks.acquire('tea')
+        await using tea = await locks.acquire('tea')
         await exhaust(owner)
-        await using _cup = await locks.acquire('cup')
+        await using cup = await locks.acquire('cup')
+        expect(cup.token).toBeGreaterThan(tea.token)
         expect(await new NativeSequence({ database: owner, name: 'native' }).next()).toBe(1n)
       })
     })
