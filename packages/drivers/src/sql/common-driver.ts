@@ -105,6 +105,10 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     return new CommonDriver(this.applicationClient, adapter, this.checksServer)
   }
 
+  get isProbed(): boolean {
+    return this.#probe !== undefined
+  }
+
   placeholder(position: number): string {
     return this.dialect === 'postgres' ? `$${position}` : '?'
   }

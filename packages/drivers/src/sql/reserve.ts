@@ -19,6 +19,8 @@ import { unwrappedDriver } from './client-proxy.ts'
 /** The members that the pools of `pg` and `mysql2` share. */
 interface LibraryPool {
   readonly constructor: new (options: object) => LibraryPool
+  readonly idleCount?: number
+  readonly waitingCount?: number
   listeners(event: string): readonly ((connection: unknown) => void)[]
   on(event: string, listener: unknown): unknown
   end(done: () => void): unknown
@@ -76,7 +78,18 @@ function addReserve(driver: SqlDriver, queuedMs: Milliseconds): SqlDriver {
   const pool = libraryPoolOf(driver)
   if (common === undefined || pool === undefined) return driver
   const reserve = new Reserve(pool, driver.dialect === 'postgres')
-  return common.withConnect((signal) => firstOf(driver.connect(signal), reserve, queuedMs))
+  return common.withConnect((signal) => {
+    // Before its probe a driver does not ask the pool at once, so others may take the idle connection.
+    const isServed = common.isProbed && hasIdleConnection(pool)
+    const primary = driver.connect(signal)
+    return isServed ? primary : firstOf(primary, reserve, queuedMs)
+  })
+}
+
+/** Whether a pool of `pg` serves the next request without waiting, which saves the timer of a race. */
+function hasIdleConnection(pool: LibraryPool): boolean {
+  const { idleCount = 0, waitingCount = 0 } = pool
+  return idleCount > waitingCount && !Object.hasOwn(pool, 'connect')
 }
 
 /** Races the pool against the reserve. The loser is released, and a failure of the reserve is ignored. */

@@ -42,7 +42,7 @@ export function executeCases(poolOf: () => Pool): void {
     for (const value of [3, 3n, '3', 0.1, '0.1', 1e-7, '-2.5']) {
       const literal = value === 1e-7 ? '0.0000001' : `(${value})`
       const expected = await rowsOf(select(expression.replace(/\?(?! \*\/|')/, literal)))
-      expect(await rowsOf(select(expression), [value]), typeof value + value).toEqual(expected)
+      expect([value, await rowsOf(select(expression), [value])]).toEqual([value, expected])
     }
   })
 

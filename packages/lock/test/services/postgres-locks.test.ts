@@ -141,9 +141,9 @@ describe.skipIf(!hasServer('postgres'))('locks in PostgreSQL', () => {
     const types = { getTypeParser: () => String }
     const pool = new Pool({ connectionString: server.url, types })
     let open = 0
-    pool.on('connect', (client) => {
+    pool.on('connect', (opened) => {
       open++
-      client.on('end', () => open--)
+      opened.on('end', () => open--)
     })
     onTestFinished(() => pool.end())
     await using locks = postgresLocks({ database: pool, answerMs: patience.timeout })

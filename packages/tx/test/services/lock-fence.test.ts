@@ -129,14 +129,14 @@ function fitsEverySession(create: () => Promise<Database>): void {
     let action: (session: TransactionSession) => Promise<void>
     const none = (): Promise<void> => Promise.resolve()
     const db = new TccResource(fences, {
-      sell: { try: (session, _: null) => action(session), confirm: none, cancel: none },
+      sell: { try: (session) => action(session), confirm: none, cancel: none },
     })
     const log = new MemoryLog()
     await using coordinator = await Coordinator.open({ name: 'shop', resources: { db }, log })
     for (const target of [undefined, ormPool, templateOn(ormPool)]) {
       await expectFence((work) => {
         action = (session) => ormPool.inSession(session, () => work(target ?? session))
-        return coordinator.run(async (one) => (await one.on('db')).sell(null), { mode: 'tcc' })
+        return coordinator.run(async (one) => (await one.on('db')).sell(), { mode: 'tcc' })
       })
     }
   })
