@@ -42,7 +42,7 @@ export function executeCases(poolOf: () => Pool): void {
     for (const value of [3, 3n, '3', 0.1, '0.1', 1e-7, '-2.5']) {
       const literal = value === 1e-7 ? '0.0000001' : `(${value})`
       const expected = await rowsOf(select(expression.replace(/\?(?! \*\/|')/, literal)))
-      expect(await rowsOf(select(expression), [value]), typeof value + value).toEqual(expected)
+      expect([value, await rowsOf(select(expression), [value])]).toEqual([value, expected])
     }
   })
 
@@ -112,7 +112,7 @@ export function executeCases(poolOf: () => Pool): void {
       (await countOf('Com_stmt_prepare')) - (await countOf('Com_stmt_reprepare'))
     const before = await preparedSoFar()
     for (let length = 1; length <= 200; length++) {
-      await rowsOf(`select 1 in (${Array(length).fill('?')})`, Array(length).fill('a'))
+      await rowsOf(`select 1 in (${Array(length).fill('?').join()})`, Array(length).fill('a'))
       await rowsOf('select ?', ['frequent'])
     }
     const prepared = await preparedSoFar()
