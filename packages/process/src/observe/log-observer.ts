@@ -22,7 +22,8 @@ const causesMax = 4
  *
  * @throws {InvalidOptionError} if the logger lacks a method.
  * @example
- * lockstep tx rolled-back transaction=lockstep/shop/3f9a/17 durationMs=12 error="SoldOut: no tea is left"
+ * const observer = logObserver()
+ * // lockstep tx rolled-back transaction=lockstep/shop/3f9a/17 durationMs=12 error="SoldOut: no tea is left"
  */
 export function logObserver(logger: Logger = platform.console): Observer {
   checkOptions({ logger }, { logger: option.having('info', 'warn', 'error') })
