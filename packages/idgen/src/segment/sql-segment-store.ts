@@ -7,6 +7,7 @@ import { RegressionGuard, type IdRange, storeBehind } from '../regression-guard.
 import { IdError } from '../id-error.ts'
 import { checkExact, checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
+import { hiddenInsertId } from '../sql/hidden-insert-id.ts'
 import { identifier } from '../sql/identifier.ts'
 import { checkedName, hasAtMost } from '../sql/name.ts'
 import {
@@ -201,11 +202,7 @@ export class SqlSegmentStore implements SegmentStore {
     )
     if (text === undefined) return undefined
     const end = BigInt(text)
-    // MySQL reports the insert id 0 for a table with a trigger, and every process would then issue the same ids.
-    if (end === 0n) {
-      const problem = `a trigger on ${this.#table} hides the ids that were taken: drop it, or under AT use a table whose name begins with lockstep_`
-      throw new IdError('invalid-option', problem)
-    }
+    if (end === 0n) throw hiddenInsertId(this.#table)
     return { first: end - BigInt(count), last: end - 1n, end, step }
   }
 
