@@ -91,10 +91,10 @@ function resourcesOf(
 ): Resources {
   if (Object.hasOwn(services, databaseResource))
     throw new InvalidOptionError(`'${databaseResource}' names the database, so no service can`)
-  const { xa, at } = dialectOf(database)
+  const dialect = dialectOf(database)
   const byMode: Readonly<Record<Mode, () => Resource>> = {
-    xa,
-    at,
+    xa: () => dialect.xa(),
+    at: () => dialect.at(),
     tcc: () => actions.tcc(fences),
     saga: () => actions.saga(fences),
   }
@@ -115,7 +115,7 @@ function transactionBeans(
 ): readonly BeanDefinition[] {
   if (coordinator === undefined)
     return [beanMethod(Transactions, [Tables], () => new JoinedOrLocal(sql.transactions))]
-  const { mode = modes[0] as Mode, log, ...settings } = coordinator
+  const { mode = modes[0] ?? 'xa', log, ...settings } = coordinator
   if (!modes.includes(mode))
     throw new InvalidOptionError(`the coordinator's mode must be one of ${modes.join(', ')}`)
   const open = (): Promise<Coordinator<Resources>> =>

@@ -56,7 +56,7 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
           )
       }
       const running = this.#coordinator.run(work, options as RunOptions<In>)
-      void running.catch(reject).then(either?.clear)
+      void running.catch(reject).then(() => either?.clear())
     })
   }
 

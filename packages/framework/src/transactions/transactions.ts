@@ -261,7 +261,7 @@ export class Transactions<T> {
     return this.#runNew(transaction, work, attributes, manager.signalOf(transaction))
   }
 
-  #runNew<R>(
+  async #runNew<R>(
     transaction: T,
     work: () => R | Promise<R>,
     attributes: TransactionAttributes,
@@ -278,11 +278,12 @@ export class Transactions<T> {
       },
       rollback: (cause) => this.#manager.rollback(transaction, cause),
     })
-    return ended.finally(() =>
-      unit.afterCompletion.length === 0
-        ? undefined
-        : this.#runInUnit(undefined, () => runCompletionHooks(unit)),
-    )
+    try {
+      return await ended
+    } finally {
+      if (unit.afterCompletion.length > 0)
+        await this.#runInUnit(undefined, () => runCompletionHooks(unit))
+    }
   }
 
   async #nest<R>(

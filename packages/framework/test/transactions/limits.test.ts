@@ -103,7 +103,7 @@ describe('the limits of transactional work', () => {
   ] as const)(
     'the attributes %j would have no effect, and are refused',
     async ([attributes, text]) => {
-      const work = vi.fn()
+      const work = vi.fn<() => void>()
       await expect(table().transactions.run(work, attributes as never)).rejects.toThrow(text)
       expect(work).not.toHaveBeenCalled()
     },

@@ -1,4 +1,5 @@
 /** Starts the shop. `--help` lists the flags. */
+import program from 'node:process'
 import type { ApplicationContext } from '@lockstep/framework/ioc'
 import { registerShutdownHook, WebServer } from '@lockstep/framework/node'
 import { messageOf } from '@lockstep/process/async'
@@ -20,13 +21,14 @@ async function start(name: string, opening: Promise<ApplicationContext>): Promis
 
 /** The order service stops first, because it needs the others to end its transactions. */
 async function close(): Promise<void> {
-  for (const context of running.splice(0).reverse()) await context.close()
+  for (const context of running.splice(0).toReversed()) await context.close()
 }
 
 async function run(settings: Settings): Promise<void> {
   const { only, isFenced } = settings
   if (!isFenced) removeFence()
-  if (only === 'stock' || only === 'accounts') await start(only, services[only](settings))
+  if (only === 'stock') await start(only, services.stock(settings))
+  else if (only === 'accounts') await start(only, services.accounts(settings))
   else {
     const inner = { ...settings, port: 0 }
     const stock = settings.stock ?? (await start('stock', services.stock(inner)))
@@ -37,11 +39,11 @@ async function run(settings: Settings): Promise<void> {
 }
 
 try {
-  const settings = settingsOf(process.argv.slice(2), process.env['SHOP_SECRET'])
+  const settings = settingsOf(program.argv.slice(2), program.env['SHOP_SECRET'])
   if (typeof settings === 'string') console.info(settings)
   else await run(settings)
 } catch (error) {
   console.error(`The shop did not start: ${messageOf(error)}`)
   await close()
-  process.exit(1)
+  program.exit(1)
 }

@@ -64,7 +64,7 @@ function faultsOf({
   // Once the accounts have got their call, the next request to the stock is most likely the decision.
   const deciding = async () => ({
     ...(await next(accounts, '/pay')),
-    ...{ at: await next(stock, '/lockstep') },
+    at: await next(stock, '/lockstep'),
   })
   return [
     pause,

@@ -55,7 +55,7 @@ export class RealSale {
   }
 
   verdicts() {
-    return Object.fromEntries(judges.map((one) => [one.name, one.judge(this.history, {} as never)]))
+    return Object.fromEntries(judges.map((one) => [one.name, one.judge(this.history, {})]))
   }
 
   #invoke(op: ShopOp): (end: object) => void {

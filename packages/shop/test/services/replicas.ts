@@ -14,7 +14,10 @@ export class Replicas extends EventEmitter {
   #turn = 0
   readonly #balancer = createServer((incoming, outgoing) => {
     const [replica, url] = [...this.#healthy][this.#turn++ % this.#healthy.size] ?? []
-    if (url === undefined) return void outgoing.writeHead(503).end()
+    if (url === undefined) {
+      outgoing.writeHead(503).end()
+      return
+    }
     const { method, headers } = incoming
     const forwarded = request(url + incoming.url, { method, headers, agent: false }, (response) =>
       response

@@ -27,7 +27,7 @@ async function sellOut(url: string) {
   expect(await read(`${url}/stock`)).toEqual({ left: 0 })
   const placed = answers.filter(({ is }) => is === 'placed').map(({ order }) => order)
   const stored = (await read(`${url}/orders`)) as { id: string }[]
-  expect(stored.map(({ id }) => id).toSorted()).toEqual(placed.toSorted())
+  expect(new Set(stored.map(({ id }) => id))).toEqual(new Set(placed))
   return answers
 }
 

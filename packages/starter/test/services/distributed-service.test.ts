@@ -43,8 +43,9 @@ const failing = async (work: Promise<unknown>) => {
   throw new Error('no money')
 }
 
-describe.for(['postgres', 'mariadb'] as const)('two services on %s', (kind) => {
-  if (!hasServer(kind)) return void test.skip(`needs ${kind}`)
+const kinds = ['postgres', 'mariadb'] as const
+
+describe.skipIf(!kinds.every(hasServer)).for(kinds)('two services on %s', (kind) => {
   let server: RunningServer
   beforeAll(async () => {
     const settings = kind === 'postgres' ? { max_prepared_transactions: '16', fsync: 'off' } : {}
@@ -106,7 +107,7 @@ describe.for(['postgres', 'mariadb'] as const)('two services on %s', (kind) => {
     const first = inTcc(() =>
       failing(
         take()
-          .then(taken.resolve)
+          .then(() => taken.resolve(undefined))
           .then(() => hasRead.promise),
       ),
     ).catch(() => undefined)

@@ -50,7 +50,7 @@ export function memoryLog() {
     saved,
     newLife: () => 'first',
     append: done,
-    compact: done,
+    compact: () => undefined,
     close: done,
   })
 }
