@@ -136,7 +136,7 @@ function fitsEverySession(create: () => Promise<Database>): void {
     for (const target of [undefined, ormPool, templateOn(ormPool)]) {
       await expectFence((work) => {
         action = (session) => ormPool.inSession(session, () => work(target ?? session))
-        return coordinator.run(async (one) => (await one.on('db')).sell(), { mode: 'tcc' })
+        return coordinator.run(async (one) => (await one.on('db')).sell(undefined), { mode: 'tcc' })
       })
     }
   })
