@@ -15,6 +15,7 @@ export {
   transactionVariables,
 } from './async/transaction-variables.ts'
 export { Wakeup } from './async/wakeup.ts'
+export { exactJsonOf, parseExactJson } from './exact-json.ts'
 export { clipped, clippedToFit, counted } from './format.ts'
 export { Outage, Outages } from './observe/outage.ts'
 export { observerRule, type Report, reportTo } from './observe/report.ts'

@@ -1,6 +1,6 @@
+import { exactJsonOf, parseExactJson } from '@lockstep/process/internal'
 import { negotiate } from '@lockstep/patterns/behavioral/content-negotiation'
 import { Token } from '../ioc/index.ts'
-import { jsonOf, parseJson } from './json.ts'
 import { type AnswerBody, isStreamed, type WebAnswer } from './web-answer.ts'
 import { ResponseStatusError } from './response-status-error.ts'
 
@@ -62,8 +62,8 @@ export const defaultConverters: readonly HttpMessageConverter[] = [
   {
     mediaType: 'application/json',
     canWrite: (value) => !isBinary(value),
-    write: jsonOf,
-    read: parseJson,
+    write: exactJsonOf,
+    read: parseExactJson,
   },
 ]
 

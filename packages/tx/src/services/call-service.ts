@@ -1,8 +1,7 @@
 import { type ErrorDetails, messageOf } from '@lockstep/process/async'
-import { clipped, platform } from '@lockstep/process/internal'
+import { clipped, exactJsonOf, parseExactJson, platform } from '@lockstep/process/internal'
 import { kindOf } from '../core/failure-kind.ts'
 import { TxError } from '../core/tx-error.ts'
-import { exactJsonOf, parseExactJson } from './exact-json.ts'
 import { type Exchange, exchanges, type Reply, type ServiceSession } from './remote-service.ts'
 import { ServiceCallError, type ServiceCallErrorCode } from './service-call-error.ts'
 import { kindWithVote } from './status-kind.ts'
@@ -33,7 +32,7 @@ export async function callService(
   path: string,
   body?: unknown,
 ): Promise<unknown> {
-  const json = exactJsonOf(body)
+  const json = body === undefined ? undefined : exactJsonOf(body)
   // Fastify refuses an empty body of the type JSON.
   const content = json !== undefined && { 'content-type': 'application/json' }
   const init = {

@@ -113,7 +113,7 @@ export const transactions: TracedExperiment = {
         bank -> table.debit(50)
         bank -> table.credit(50) ! RangeError: over the limit
       proxy <- bank ! RangeError: over the limit
-      proxy -> manager.rollback()
+      proxy -> manager.rollback(RangeError: over the limit)
     program <- proxy ! RangeError: over the limit
     == a self-invocation ==
     program -> proxy.pay(50)

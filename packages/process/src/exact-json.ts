@@ -4,7 +4,7 @@
 const literals = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.e+-]*/gi
 
 /** A bigint becomes its decimal string, because most JSON parsers would round such a number. */
-export function jsonOf(value: unknown): string {
+export function exactJsonOf(value: unknown): string {
   try {
     return JSON.stringify(value) ?? 'null'
   } catch {
@@ -16,7 +16,7 @@ export function jsonOf(value: unknown): string {
 }
 
 /** An integer that a number would round, such as a Snowflake ID from a Java client, becomes its decimal string. */
-export function parseJson(text: string): unknown {
+export function parseExactJson(text: string): unknown {
   // The pattern takes linear time only in valid JSON, so this comes first.
   const value: unknown = JSON.parse(text)
   if (!/\d{16}/.test(text)) return value

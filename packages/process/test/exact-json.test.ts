@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { parseJson } from '../../src/mvc/json.ts'
+import { parseExactJson } from '../src/exact-json.ts'
 
 test('an integer is exact wherever it stands, and all else is as JSON.parse reads it', () => {
   const others = fc.json().filter((text) => !/\d{16}/.test(text))
@@ -8,7 +8,7 @@ test('an integer is exact wherever it stands, and all else is as JSON.parse read
     const text = `[{${JSON.stringify(key)}: ${id}}, "\\"${id}", ${id}.5, 0.${id < 0 ? -id : id}, ${other}]`
     const [, ...rest] = JSON.parse(text)
     const exact = Number.isSafeInteger(Number(id)) ? Number(id) : String(id)
-    expect(parseJson(text)).toEqual([{ [key]: exact }, ...rest])
+    expect(parseExactJson(text)).toEqual([{ [key]: exact }, ...rest])
   })
   fc.assert(isExact)
 })
