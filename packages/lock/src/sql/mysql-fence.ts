@@ -20,7 +20,18 @@ const select = 'select cast(token as char) as token from lock_fences where resou
 /** No UTF-8 has this byte, so no resource has the name of a counter. */
 const counterPrefix = 'ff'
 
-/** Locks the fence of a resource, and records the token. */
+/** Locks the fence of a resource. This fixes no snapshot, so several fences are all locked before the first is passed. */
+export async function lockInMysql(
+  database: SqlRunner,
+  resource: string,
+  token: number,
+): Promise<void> {
+  const name = hexOf(resource)
+  // This changes no existing row, because a transaction sees its own changes whatever its snapshot is.
+  await database.query(`${insert} token`, [name, String(token), counterPrefix + name, '0'])
+}
+
+/** Records the token at a fence that the transaction has locked. */
 export async function passInMysql(
   database: SqlRunner,
   resource: string,
@@ -30,16 +41,14 @@ export async function passInMysql(
   const counter = counterPrefix + name
   const lockedValueOf = async (key: string): Promise<string> =>
     String((await database.query(`${select} for update`, [key])).rows[0]?.['token'])
-  // This changes no existing row, because a transaction sees its own changes whatever its snapshot is.
-  await database.query(`${insert} token`, [name, String(token), counter, '0'])
   const snapshot = `select (${select}) as token, (${select}) as passes`
   const [seen] = (await database.query(snapshot, [name, counter])).rows
   const before = await lockedValueOf(name)
   const passes = await lockedValueOf(counter)
   const isLost = Number(before) > token
   // A refusal is not counted, so that a second attempt in this transaction is refused too.
-  if (!isLost && (seen?.['token'] !== before || seen['passes'] !== passes))
-    return { type: 'old-snapshot' }
+  if (seen?.['token'] !== before || seen['passes'] !== passes)
+    return { type: 'old-snapshot', isLost }
   const highest = isLost ? before : String(token)
   await database.query(`${insert} values(token)`, [
     name,

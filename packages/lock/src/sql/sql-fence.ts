@@ -5,11 +5,13 @@ import { LockError, permanentFailure, storeFailure } from '../core/lock-error.ts
 import type { Lock } from '../core/locks.ts'
 import { mayPass } from '../core/rules.ts'
 import type { FenceState } from './fence-state.ts'
-import { passInMysql } from './mysql-fence.ts'
+import { lockInMysql, passInMysql } from './mysql-fence.ts'
 import { inTransactionOf, type TransactionOwner, type TransactionSession } from './transaction.ts'
 
 interface Fence {
   readonly create: string
+  /** For a database in which `pass` fixes a snapshot that a later `pass` would not check. */
+  lock?(database: SqlRunner, resource: string, token: number): Promise<void>
   pass(database: SqlRunner, resource: string, token: number): Promise<FenceState>
 }
 
@@ -47,6 +49,7 @@ const fences: Readonly<Record<SqlDialect, Fence>> = {
     // Binary names are compared byte by byte. Text would ignore spaces at the end. The default engine
     // may have no transactions, and so no row lock for later holders to wait at.
     create: `${table} (resource varbinary(2048) primary key, token bigint not null) engine InnoDB`,
+    lock: lockInMysql,
     pass: passInMysql,
   },
 }
@@ -65,11 +68,12 @@ export async function createSqlFence(database: SqlClient): Promise<void> {
  * Call it in a transaction, before the reads that the lock protects. `target` is the transaction's connection, a
  * session of `@lockstep/tx`, a pool for ORMs, a `SqlSession` or a `SqlSessionTemplate`. Until the end of the
  * transaction, other holders wait here, also if this one was told `lost`. So no old holder can write after a new one
- * has read. With a bare SQLite client, a missing transaction goes unnoticed.
+ * has read. Pass several locks as one list, in the same order everywhere. With a bare SQLite client, a missing transaction goes unnoticed.
  *
  * @throws {LockError} `lost` if a higher token was seen, and `unavailable` if the database fails or there is
  * no transaction. The kind `conflict` means that a new transaction may pass, as when the snapshot of this one is
- * older than the last holder's commit. In each case, roll the transaction back.
+ * older than the last holder's commit. A `lost` has that as its `cause` if both are true. In each case, roll the
+ * transaction back.
  * @example
  * await client.query('begin')
  * await passSqlFence(client, lock)
@@ -78,24 +82,37 @@ export async function createSqlFence(database: SqlClient): Promise<void> {
  */
 export async function passSqlFence(
   target: SqlClient | TransactionSession | TransactionOwner,
-  { resource, token }: Pick<Lock, 'resource' | 'token'>,
+  locks: Pick<Lock, 'resource' | 'token'> | readonly Pick<Lock, 'resource' | 'token'>[],
 ): Promise<void> {
-  const state = await inTransactionOf(target, (database) =>
-    fences[database.dialect].pass(database, resource, token),
-  ).catch((error: unknown) => Promise.reject(fenceFailure(resource, error)))
-  if (state.type === 'old-snapshot') {
-    throw conflict(
-      `this transaction has read before the last holder of '${resource}' committed, so it would see stale rows: roll back, and take all locks before the transaction begins`,
-    )
-  }
+  const all = [locks].flat()
+  const refusals = await inTransactionOf(target, async (database) => {
+    const fence = fences[database.dialect]
+    for (const { resource, token } of all) await fence.lock?.(database, resource, token)
+    const found: (LockError | undefined)[] = []
+    for (const { resource, token } of all)
+      found.push(refusalOf(await fence.pass(database, resource, token), resource, token))
+    return found.filter((one) => one !== undefined)
+  }).catch((error: unknown) =>
+    Promise.reject(fenceFailure(all.map(({ resource }) => resource).join("', '"), error)),
+  )
+  // A compensation goes on after a plain `lost`, so that must hide no other refusal.
+  const refusal = refusals.find(({ code, cause }) => code !== 'lost' || cause) ?? refusals[0]
+  if (refusal !== undefined) throw refusal
+}
+
+function refusalOf(state: FenceState, resource: string, token: number): LockError | undefined {
+  const lost = `the lock of '${resource}' is lost, because a later holder has used the database: roll back`
+  if (state.type === 'locked')
+    return mayPass(state.highest, token) ? undefined : new LockError('lost', lost)
   if (state.type === 'not-enabled') {
     const text =
       "lock_fences is not enabled for AT, so a rollback could not undo the fence: call PostgresAtResource.enable(pool, ['lock_fences'])"
-    throw new LockError('invalid-option', text)
+    return new LockError('invalid-option', text)
   }
-  if (mayPass(state.highest, token)) return
-  const text = `the lock of '${resource}' is lost, because a later holder has used the database: roll back`
-  throw new LockError('lost', text)
+  const cause = conflict(
+    `this transaction has read before the last holder of '${resource}' committed, so it would see stale rows: roll back, and pass all fences in one call before the first read`,
+  )
+  return state.isLost ? new LockError('lost', lost, { cause }) : cause
 }
 
 function fenceFailure(resource: string, cause: unknown): LockError {
