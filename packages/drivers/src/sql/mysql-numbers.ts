@@ -29,8 +29,8 @@ const [digitsMax, scaleMax] = [65, 30]
 const decimal = /^[+-]?(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([+-]?\d{1,3}))?$/i
 
 const castUses: Readonly<Record<string, readonly Use[]>> = {
-  number: ['computed', 'ordered', 'merged', 'compared'],
-  bigint: ['computed', 'ordered', 'merged'],
+  number: ['computed', 'ordered', 'merged', 'compared', 'passed'],
+  bigint: ['computed', 'ordered', 'merged', 'passed'],
   string: ['computed', 'ordered'],
 }
 

@@ -15,6 +15,8 @@ export type Use =
   /** One of several results that get a common type, as in `COALESCE`. */
   | 'merged'
   | 'compared'
+  /** A whole argument of another function, which keeps its type. */
+  | 'passed'
   | 'other'
 
 /** A token in lower case, and its position in the statement. */
@@ -37,6 +39,7 @@ const mergingFunctions = words('coalesce if ifnull nullif')
 const orderingFunctions = words('greatest least')
 /** What may stand before a value that is a whole argument, result or column. */
 const valueStarts = words('( , then else select')
+const takesNoCast = words('ntile nth_value values value row against')
 const limits = words('limit offset')
 
 /** `code` has its comments and quoted strings blanked out. */
@@ -88,11 +91,17 @@ function useOf(texts: readonly string[], { first, last, outer }: Group): Use {
   const isCall = mergingFunctions.has(name) || orderingFunctions.has(name)
   const isMerged = isCall || texts[outer.first] === 'case' || texts[outer.first + 1] === 'select'
   const isBracketed = outer.first === first - 1 && outer.last === last + 1 && !isFunction(name)
-  if (!isMerged && !isBracketed) return 'other'
+  if (!isMerged && !isBracketed) return isPassed(name, texts[first - 3]) ? 'passed' : 'other'
   // The group passes the value on, so its own use counts too.
   const outside = useOf(texts, { ...outer, first: outer.first - Number(isCall) })
   if (!isMerged || outside === 'computed' || outside === 'ordered') return outside
   return orderingFunctions.has(name) ? 'ordered' : 'merged'
+}
+
+/** A window function's count takes no expression, and a stored value gets its column's type anyway. */
+function isPassed(name: string | undefined, beforeLastArgument: string | undefined): boolean {
+  if (name === 'lag' || name === 'lead') return beforeLastArgument === ','
+  return isFunction(name) && !takesNoCast.has(name)
 }
 
 function isFunction(name = ''): boolean {

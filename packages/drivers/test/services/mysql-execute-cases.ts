@@ -1,3 +1,4 @@
+import { usesMysql } from '@lockstep/servers'
 import type { Pool } from 'mysql2/promise'
 import { beforeAll, expect, test } from 'vitest'
 import { type SqlDriver, sqlDriver, type SqlValue } from '../../src/index.ts'
@@ -43,6 +44,21 @@ export function executeCases(poolOf: () => Pool): void {
       const literal = value === 1e-7 ? '0.0000001' : `(${value})`
       const expected = await rowsOf(select(expression.replace(/\?(?! \*\/|')/, literal)))
       expect([value, await rowsOf(select(expression), [value])]).toEqual([value, expected])
+    }
+  })
+
+  test.for([
+    "concat('n', ?)",
+    'cast(? as char)',
+    "json_object('a', ?)",
+    'money - (select max(?) from exact)',
+    ...(usesMysql ? ['money - lag(money, 1, ?) over (order by id)'] : []),
+  ])('a number or a bigint in %s works like its literal', async (expression) => {
+    const select = (text: string): string =>
+      `select concat(${text}) as value from exact where id = ${id}`
+    for (const value of [5, 1234567890123456, id]) {
+      const expected = await rowsOf(select(expression.replace('?', String(value))))
+      expect(await rowsOf(select(expression), [value])).toEqual(expected)
     }
   })
 
