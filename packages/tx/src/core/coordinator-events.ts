@@ -61,9 +61,9 @@ export class CoordinatorEvents {
     this.report?.('damaged', 'error', { transaction, resource, outcome })
   }
 
-  failed(resource: string, error: unknown): void {
+  failed(resource: string, error: unknown, transaction?: string): void {
     this.#callbacks.failed(resource, error)
-    this.#scans?.of(resource).failed(error)
+    this.#scans?.of(resource).failed(error, transaction === undefined ? {} : { transaction })
   }
 
   logFailed(transaction: string, error: unknown): void {

@@ -99,14 +99,14 @@ export async function recoverOnce(
     (branch) => finish(branch, 'rollback'),
     resource.isComposite === true ? serviceConcurrency : concurrency,
   )
-  const failures = [
-    ...unreached,
+  const failures: readonly Failure[] = [
+    ...unreached.map((error) => ({ error })),
     ...lasts,
     ...forward,
     ...backward,
-    ...unknown.map(unknownIncarnationError),
+    ...unknown.map((id) => ({ error: unknownIncarnationError(id) })),
   ]
-  for (const error of failures) observer.failed(name, error)
+  for (const { error, transaction } of failures) observer.failed(name, error, transaction)
   return { committed: ended.committed, rolledBack: ended['rolled-back'], failed: failures.length }
 }
 
@@ -115,16 +115,25 @@ function unknownIncarnationError(branch: string): TxError {
   return new TxError('no-such-transaction', text)
 }
 
-/** Handles all items, `count` at a time, and returns the errors. A failure does not stop the others. */
-async function failuresOf<Item>(
+interface Failure {
+  readonly error: unknown
+  readonly transaction?: string
+}
+
+/** Handles all branches, `count` at a time, and returns the failures. One does not stop the others. */
+async function failuresOf<Item extends { readonly transaction: string }>(
   items: readonly Item[],
   handle: (item: Item) => Promise<unknown>,
   count = concurrency,
-): Promise<readonly unknown[]> {
-  const failures: unknown[] = []
+): Promise<readonly Failure[]> {
+  const failures: Failure[] = []
   for (let at = 0; at < items.length; at += count) {
-    const results = await Promise.allSettled(items.slice(at, at + count).map(handle))
-    for (const one of results) if (one.status === 'rejected') failures.push(one.reason)
+    const batch = items.slice(at, at + count)
+    const results = await Promise.allSettled(batch.map(handle))
+    for (const [index, { transaction }] of batch.entries()) {
+      const result = results[index]
+      if (result?.status === 'rejected') failures.push({ error: result.reason, transaction })
+    }
   }
   return failures
 }

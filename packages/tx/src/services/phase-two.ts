@@ -6,6 +6,7 @@ import { parseBranchName } from '../core/branch-name.ts'
 import type { BranchEnd, BranchKey, Resource } from '../core/resource.ts'
 import { formatBranchId, parseBranch, prefixOf, transactionOf } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
+import { FailingBranches } from './failing-branches.ts'
 import type { ServiceRules } from './rules.ts'
 import { hasHopsLeft, forwardedScan, type Scan, Scans } from './scans.ts'
 import { ServiceResource } from './service-resource.ts'
@@ -32,10 +33,12 @@ export class PhaseTwoHandler {
   /** The resource operations in flight, by task. */
   readonly #inFlight = new Map<string, Promise<unknown>>()
   readonly #scans: Scans
+  readonly #failing: FailingBranches
 
   constructor(options: PhaseTwoOptions) {
     this.#options = options
     this.#scans = new Scans(options.clock)
+    this.#failing = new FailingBranches(options.clock)
   }
 
   /** Commits or rolls back only the named branches: sequentially per resource, and latest first for a rollback. */
@@ -108,20 +111,32 @@ export class PhaseTwoHandler {
     const ends: BranchEnd[] = []
     for (const key of keys)
       ends.push(
-        await this.#singleFlight(`${decision} ${key.id}`, async () =>
-          this.#reported(key, await resource.finish(key, decision)),
+        await this.#singleFlight(`${decision} ${key.id}`, () =>
+          this.#finishBranch(resource, key, decision),
         ),
       )
     return combinedOutcome(ends)
   }
 
-  #reported({ id }: BranchKey, outcome: BranchEnd): BranchEnd {
-    if (outcome === 'open') return outcome
-    this.#options.report?.('branch-ended', outcome === 'committed' ? 'debug' : 'info', {
-      transaction: transactionOf(id),
-      resource: parseBranchName(parseBranch(id)?.resource ?? '')?.resource ?? '',
-      outcome,
+  async #finishBranch(
+    resource: Resource,
+    key: BranchKey,
+    decision: BranchDecision['decision'],
+  ): Promise<BranchEnd> {
+    const { report } = this.#options
+    if (report === undefined) return await resource.finish(key, decision)
+    const name = parseBranchName(parseBranch(key.id)?.resource ?? '')?.resource ?? ''
+    const fields = { transaction: transactionOf(key.id), resource: name }
+    const outcome = await resource.finish(key, decision).catch((error: unknown) => {
+      report('branch-failed', this.#failing.failed(key.id, name) ? 'warn' : 'debug', {
+        ...fields,
+        error,
+      })
+      throw error
     })
+    this.#failing.ended(key.id)
+    if (outcome !== 'open')
+      report('branch-ended', outcome === 'committed' ? 'debug' : 'info', { ...fields, outcome })
     return outcome
   }
 
@@ -191,7 +206,8 @@ export class PhaseTwoHandler {
         late,
         background: true,
       })
-      outage?.succeeded()
+      // A scan succeeds even while a compensation keeps failing.
+      if (!this.#failing.hasAnyIn(name)) outage?.succeeded()
       return result
     } catch (error) {
       failed(name, error)
