@@ -3,14 +3,18 @@ import { type AnnotatedMethod, Annotation, type MethodCall } from '@lockstep/fra
 import type { SqlSessionTemplate } from '@lockstep/framework/sql-session'
 import { LockError, passSqlFence } from '@lockstep/lock'
 import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
-import { transactionVariables } from '@lockstep/process/internal'
 import { type Fences, type Mode, type Resource, SagaResource, TccResource } from '@lockstep/tx'
 import type { Following } from '@lockstep/tx/orm'
-import { type CurrentGlobal, triesTransactions } from './current-transaction.ts'
+import { asyncVariable } from './async-variable.ts'
+import {
+  currentAction,
+  type CurrentGlobal,
+  enterAction,
+  type FencingToken,
+} from './current-transaction.ts'
 import { databaseResource } from './dialects.ts'
-import type { FencingToken } from './method-locks.ts'
 
-/** The other methods of an action, by their names in the same bean. Each gets the action's arguments, and then its result. */
+/** The other methods of an action, by their names in the same bean. Each gets the action's arguments. */
 export interface ActionAttributes {
   /** Takes back what the action has done. It is retried until it succeeds. */
   readonly cancel: string
@@ -36,13 +40,34 @@ export function hasActions(modes: readonly Mode[]): boolean {
   return modes.includes('tcc') || modes.includes('saga')
 }
 
-/** A call of an action, as the table `lockstep_fence` stores it. */
-interface StoredCall {
-  readonly name: string
-  readonly parameters: readonly unknown[]
+const results = asyncVariable<Boxed>()
+
+/** In an action's `confirm`, `cancel` or `undo`: what the action has returned, such as a generated key. */
+export function actionResult(): unknown {
+  const result = results.getStore()
+  if (result !== undefined) return result.value
+  throw new InvalidOptionError("only an action's confirm, cancel or undo has an actionResult")
+}
+
+/** JSON would turn a bare `undefined` into `null`, for which no default parameter applies. */
+interface Boxed {
+  readonly value?: unknown
+}
+
+/** The input of a try, as the table `lockstep_fence` stores it. */
+interface StoredTry {
+  readonly parameters: readonly Boxed[]
   readonly tokens: readonly FencingToken[]
   /** Finds the running method in the process of the try. It means nothing afterwards. */
   readonly call: number
+}
+
+/** An action that has run. A try stores a list of these as its result: first the actions that it has called, then its own. */
+interface Done {
+  readonly name: string
+  /** Without them, those of the try. */
+  readonly parameters?: readonly Boxed[]
+  readonly result: Boxed
 }
 
 type Action = Omit<AnnotatedMethod<ActionAttributes>, 'method'>
@@ -53,7 +78,9 @@ export class Actions {
   readonly #pool: Following
   readonly #sql: SqlSessionTemplate
   readonly #byName = new Map<string, Action>()
-  readonly #trying = new Map<number, (parameters: readonly unknown[]) => Promise<unknown>>()
+  readonly #trying = new Map<number, (stored: StoredTry) => Promise<readonly Done[]>>()
+  /** The actions that each running try has called. */
+  readonly #called = new WeakMap<object, Done[]>()
   #calls = 0
   #stopWaiting: () => void = () => undefined
   /** Recovery begins with the coordinator, before the beans exist. */
@@ -84,9 +111,11 @@ export class Actions {
   tcc(fences: Fences<object>): Resource {
     return new TccResource(fences, {
       method: {
-        try: (session, call: StoredCall) => this.#try(session, call),
-        confirm: (session, call: StoredCall, result) => this.#end('confirm', session, call, result),
-        cancel: (session, call: StoredCall, result) => this.#end('cancel', session, call, result),
+        try: (session, call: StoredTry) => this.#try(session, call),
+        confirm: (session, call: StoredTry, done: readonly Done[]) =>
+          this.#end('confirm', session, call, done),
+        cancel: (session, call: StoredTry, done: readonly Done[]) =>
+          this.#end('cancel', session, call, done),
       },
     })
   }
@@ -94,8 +123,9 @@ export class Actions {
   saga(fences: Fences<object>): Resource {
     return new SagaResource(fences, {
       method: {
-        run: (session, call: StoredCall) => this.#try(session, call),
-        undo: (session, call: StoredCall, result) => this.#end('undo', session, call, result),
+        run: (session, call: StoredTry) => this.#try(session, call),
+        undo: (session, call: StoredTry, done: readonly Done[]) =>
+          this.#end('undo', session, call, done),
       },
     })
   }
@@ -108,62 +138,102 @@ export class Actions {
     proceed: (...parameters: readonly unknown[]) => unknown,
   ): Promise<unknown> {
     const { name = method, confirm } = attributes
-    const run = async (given: readonly unknown[]): Promise<unknown> => {
-      const result = await proceed(...given)
-      if (confirm !== undefined && global?.mode !== 'tcc')
-        await invoke(target, confirm, [...given, result])
-      return result
+    const outer = currentAction()
+    const mode = (global ?? outer?.global)?.mode ?? 'xa'
+    const run = async (given: readonly unknown[]): Promise<Done> => {
+      const result = { value: await proceed(...given) }
+      if (confirm !== undefined && mode !== 'tcc') await invoke(target, confirm, given, result)
+      return { name, result }
     }
-    if (global === undefined || !hasActions([global.mode])) return await run(parameters)
+    if (!hasActions([mode])) return (await run(parameters)).result.value
     if (!this.#byName.has(name)) {
       const text = `the action '${name}' could not be cancelled after a restart. Make its bean an eager singleton, and call it once the context has started`
       throw new InvalidOptionError(text)
     }
+    const boxed = parameters.map((value) => ({ value }))
+    if (global !== undefined) return await this.#begin(global, { parameters: boxed, tokens }, run)
+    const done = await run(parameters)
+    this.#called.get(Object(outer))?.push({ ...done, parameters: boxed })
+    return done.result.value
+  }
+
+  async #begin(
+    global: CurrentGlobal,
+    input: Omit<StoredTry, 'call'>,
+    run: (parameters: readonly unknown[]) => Promise<Done>,
+  ): Promise<unknown> {
     const call = ++this.#calls
-    this.#trying.set(call, (given) => {
-      triesTransactions.set(Object(transactionVariables()?.global.getStore()), global)
-      return run(given)
+    this.#trying.set(call, async ({ parameters, tokens }) => {
+      const action = { global, tokens }
+      const called: Done[] = []
+      enterAction(action)
+      this.#called.set(action, called)
+      const own = await run(parameters.map(({ value }) => value))
+      return [...called, own]
     })
     try {
-      const session = (await global.on(databaseResource)) as { method(call: StoredCall): unknown }
-      return await session.method({ name, parameters, tokens, call })
+      const session = (await global.on(databaseResource)) as {
+        method(stored: StoredTry): Promise<readonly Done[]>
+      }
+      return (await session.method({ ...input, call })).at(-1)?.result.value
     } finally {
       this.#trying.delete(call)
     }
   }
 
-  #try(session: object, { call, parameters, tokens }: StoredCall): Promise<unknown> {
+  #try(session: object, stored: StoredTry): Promise<readonly Done[]> {
     return this.#pool.inSession(session, async () => {
-      for (const token of tokens) await passSqlFence(this.#sql, token)
-      return await this.#trying.get(call)?.(parameters)
+      if (stored.tokens.length > 0) await passSqlFence(this.#sql, stored.tokens)
+      return (await this.#trying.get(stored.call)?.(stored)) ?? []
     })
   }
 
-  async #end(phase: Phase, session: object, call: StoredCall, result: unknown): Promise<void> {
+  async #end(
+    phase: Phase,
+    session: object,
+    stored: StoredTry,
+    done: readonly Done[],
+  ): Promise<void> {
     await this.#registered
-    const action = this.#byName.get(call.name)
-    if (action === undefined)
-      throw new InvalidOptionError(
-        `a transaction waits for the action '${call.name}': add it again`,
-      )
-    const { bean, value } = action
-    const method = value[phase] ?? (phase === 'undo' ? value.cancel : undefined)
-    if (method === undefined) return
+    const steps = (phase === 'confirm' ? done : done.toReversed()).flatMap((one) => {
+      const { bean, value } = this.#actionOf(one.name)
+      const method = value[phase] ?? (phase === 'undo' ? value.cancel : undefined)
+      const parameters = (one.parameters ?? stored.parameters).map((boxed) => boxed.value)
+      return method === undefined ? [] : [() => invoke(bean, method, parameters, one.result)]
+    })
+    if (steps.length === 0) return
+    const { tokens } = stored
     await this.#pool.inSession(session, async () => {
       // The lock may have a later holder by now, who reads a row and then writes it. Waiting at the fence keeps
       // this change from falling in between.
-      for (const token of call.tokens) await passSqlFence(this.#sql, token).catch(unlessLost)
-      await invoke(bean, method, [...call.parameters, result])
+      if (tokens.length > 0) await passSqlFence(this.#sql, tokens).catch(unlessOnlyLost)
+      enterAction({ tokens })
+      for (const step of steps) await step()
     })
+  }
+
+  #actionOf(name: string): Action {
+    const action = this.#byName.get(name)
+    if (action !== undefined) return action
+    throw new InvalidOptionError(`a transaction waits for the action '${name}': add it again`)
   }
 }
 
-function invoke(bean: object, method: string, parameters: readonly unknown[]): unknown {
-  return Reflect.apply(Reflect.get(bean, method) as () => unknown, bean, parameters)
+function invoke(
+  bean: object,
+  method: string,
+  parameters: readonly unknown[],
+  result: Boxed,
+): unknown {
+  return results.run(result, () =>
+    Reflect.apply(Reflect.get(bean, method) as () => unknown, bean, parameters),
+  )
 }
 
-function unlessLost(error: unknown): void {
-  if (!(error instanceof LockError && error.code === 'lost')) throw error
+/** A `lost` with a cause also has an old snapshot. The retry gets a new one. */
+function unlessOnlyLost(error: unknown): void {
+  if (!(error instanceof LockError && error.code === 'lost' && error.cause === undefined))
+    throw error
 }
 
 function checkAction(

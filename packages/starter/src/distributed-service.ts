@@ -21,6 +21,7 @@ import { Actions, hasActions } from './actions.ts'
 import { callerBeans } from './callers.ts'
 import { databaseResource, dialectOf } from './dialects.ts'
 import { fenceCleanup } from './fence-cleanup.ts'
+import { guardedManager } from './guarded-manager.ts'
 import { JoinedOrLocal } from './joined-or-local.ts'
 import { MethodLocks } from './method-locks.ts'
 import { defaultModes, type DistributedServiceOptions, serviceRules } from './options.ts'
@@ -50,6 +51,9 @@ export function distributedService(given: DistributedServiceOptions): Configurat
   const actions = new Actions(pool, sql)
   const fences = new SqlFences<object>(database as never)
   const resources = resourcesOf(options, actions, fences)
+  const local = modes.includes('at')
+    ? new Transactions(guardedManager(database, pool, sql))
+    : sql.transactions
   const aspectOf = (transactions: Transactions<unknown>): Aspect =>
     serviceAspect({
       transactions,
@@ -67,7 +71,7 @@ export function distributedService(given: DistributedServiceOptions): Configurat
     beans: [
       beanMethod(Tables, [], () => createTables(options).then(() => ({}))),
       existing(SqlSessionTemplate, sql),
-      ...transactionBeans(options, resources, sql),
+      ...transactionBeans(options, resources, local),
       ...callerBeans(options, resources),
       beanMethod(Aspect, [Transactions], aspectOf, { name: 'distributedServiceAspect' }),
       beanMethod(
@@ -111,10 +115,10 @@ function resourcesOf(
 function transactionBeans(
   { database, modes = defaultModes, coordinator, observer, tracer }: DistributedServiceOptions,
   resources: Resources,
-  sql: SqlSessionTemplate,
+  local: Transactions<unknown>,
 ): readonly BeanDefinition[] {
   if (coordinator === undefined)
-    return [beanMethod(Transactions, [Tables], () => new JoinedOrLocal(sql.transactions))]
+    return [beanMethod(Transactions, [Tables], () => new JoinedOrLocal(local))]
   const { mode = modes[0] ?? 'xa', log, ...settings } = coordinator
   if (!modes.includes(mode))
     throw new InvalidOptionError(`the coordinator's mode must be one of ${modes.join(', ')}`)

@@ -1,5 +1,5 @@
 /** One configuration for a service: its database, its transactions, its locks and its ids. */
-export { type ActionAttributes, twoPhaseAction } from './actions.ts'
+export { type ActionAttributes, actionResult, twoPhaseAction } from './actions.ts'
 export { currentTransactionId } from './current-transaction.ts'
 export { distributedService } from './distributed-service.ts'
 export { type LockAttributes, locked } from './method-locks.ts'

@@ -1,6 +1,7 @@
 import { type TransactionAttributes, Transactions } from '@lockstep/framework/transactions'
 import type { Resources } from '@lockstep/tx'
 import { JoiningTransactionManager } from '@lockstep/tx/transaction-manager'
+import { ambient, asGlobal, currentAction } from './current-transaction.ts'
 
 /** Says that the work needs a transaction of its own, once the rules for a caller's request have allowed that. */
 const needsLocal = new Error('the work needs a local transaction')
@@ -23,7 +24,7 @@ export class JoinedOrLocal extends Transactions<unknown> {
   }
 
   override current(): unknown {
-    return super.current() ?? this.#local.current()
+    return this.#isLocal ? this.#local.current() : super.current()
   }
 
   override afterCommit(hook: () => unknown): void {
@@ -51,6 +52,7 @@ export class JoinedOrLocal extends Transactions<unknown> {
   }
 
   get #isLocal(): boolean {
-    return super.current() === undefined && this.#local.current() !== undefined
+    const isJoined = asGlobal(ambient()) !== undefined || currentAction() !== undefined
+    return !isJoined && this.#local.current() !== undefined
   }
 }

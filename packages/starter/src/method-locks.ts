@@ -8,9 +8,11 @@ import { Annotation } from '@lockstep/framework/aop'
 import type { SqlSessionTemplate } from '@lockstep/framework/sql-session'
 import { TransactionError, type Transactions } from '@lockstep/framework/transactions'
 import { type AcquireOptions, type Lock, type Locks, passSqlFence } from '@lockstep/lock'
-import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
+import type { Milliseconds, Signal } from '@lockstep/process'
+import { checkOptions, InvalidOptionError, option, Semaphore } from '@lockstep/process/async'
 import { carryFencingToken, fencingTokenOf } from '@lockstep/tx'
-import { asGlobal, triesTransactions } from './current-transaction.ts'
+import { asyncVariable } from './async-variable.ts'
+import { asGlobal, currentAction, type FencingToken } from './current-transaction.ts'
 
 /** The lock of a method. */
 export interface LockAttributes extends Pick<AcquireOptions, 'ttlMs' | 'waitMs'> {
@@ -28,9 +30,6 @@ export interface LockAttributes extends Pick<AcquireOptions, 'ttlMs' | 'waitMs'>
  */
 export const locked: Annotation<LockAttributes> = new Annotation('locked')
 
-/** A resource, and the token that its fence must let pass. */
-export type FencingToken = Pick<Lock, 'resource' | 'token'>
-
 /** @throws {InvalidOptionError} */
 export function checkLockAttributes(attributes: LockAttributes): void {
   checkOptions(attributes, {
@@ -43,6 +42,19 @@ export function checkLockAttributes(attributes: LockAttributes): void {
 /** Runs work in the method's transaction, which it begins or joins. */
 type Transact = (work: () => Promise<unknown>) => unknown
 
+/** One call of a locked method. */
+interface LockedCall {
+  readonly parameters: readonly unknown[]
+  /** The transaction that it will join, if any. */
+  readonly joined: object | undefined
+  /** The method's own limits, which also end its wait for the locks. */
+  readonly timeoutMs: Milliseconds | undefined
+  readonly signal: Signal | undefined
+}
+
+/** The default of `AcquireOptions.waitMs`. */
+const defaultWaitMs: Milliseconds = 10_000
+
 /** Acquires the locks of methods, and passes their fences in one database. */
 export class MethodLocks {
   readonly #locks: Locks | undefined
@@ -50,6 +62,12 @@ export class MethodLocks {
   readonly #transactions: Transactions<unknown>
   /** The locks that methods of this service have entered, by transaction. */
   readonly #entered = new WeakMap<object, Map<string, number>>()
+  /**
+   * A lock does not exclude the methods of its own transaction. So those that run in parallel take turns, within the
+   * locked method that has called them, or else within the transaction.
+   */
+  readonly #caller = asyncVariable<{ readonly transaction: object; readonly turns: Semaphore }>()
+  readonly #turns = new WeakMap<object, Semaphore>()
 
   constructor(
     locks: Locks | undefined,
@@ -64,30 +82,61 @@ export class MethodLocks {
   /** The tokens that each action of a transaction must show the database. */
   tokensOf(transaction: object): readonly FencingToken[] {
     const entered = this.#entered.get(transaction) ?? []
-    return Array.from(entered, ([resource, token]) => ({ resource, token }))
+    const tokens = Array.from(entered, ([resource, token]) => ({ resource, token }))
+    return tokens.toSorted((a, b) => (a.resource < b.resource ? -1 : 1))
   }
 
-  /** Runs a method under its locks. `joined` is the transaction that it will join, if any. */
-  async hold(
-    { resource: resourceOf, ...options }: LockAttributes,
-    call: { readonly parameters: readonly unknown[]; readonly joined: object | undefined },
+  /** Runs a method under its locks. */
+  hold(
+    attributes: LockAttributes,
+    call: LockedCall,
     transact: Transact,
     method: () => unknown,
   ): Promise<unknown> {
-    const resources = [...new Set([resourceOf(...(call.parameters as never[]))].flat())].toSorted()
+    const { joined, signal } = call
+    const inTurn = (): unknown => {
+      const transaction = this.#transactions.current() as object
+      return this.#caller.run({ transaction, turns: new Semaphore() }, method)
+    }
+    const held = (): Promise<unknown> => this.#hold(attributes, call, transact, inTurn)
+    if (joined === undefined) return held()
+    const caller = this.#caller.getStore()
+    if (!this.#turns.has(joined)) this.#turns.set(joined, new Semaphore())
+    const turns = caller?.transaction === joined ? caller.turns : this.#turns.get(joined)
+    // The transaction must wait for a call that waits for its turn.
+    return this.#transactions.run(() => (turns as Semaphore).run(held, signal), {
+      undoes: () => false,
+    })
+  }
+
+  async #hold(
+    { resource: resourceOf, ttlMs, waitMs = defaultWaitMs }: LockAttributes,
+    { parameters, joined, timeoutMs = waitMs, signal }: LockedCall,
+    transact: Transact,
+    method: () => unknown,
+  ): Promise<unknown> {
+    const options = {
+      waitMs: Math.min(waitMs, timeoutMs),
+      ...(ttlMs && { ttlMs }),
+      ...(signal && { signal }),
+    }
     const acquired: Lock[] = []
     const release = (): Promise<unknown> => Promise.all(acquired.map((lock) => lock.release()))
     let isReleasedLater = false
     try {
       const tokens: FencingToken[] = []
-      for (const resource of resources) {
-        const carried = call.joined && this.#tokenIn(call.joined, resource)
-        const lock = carried === undefined ? await this.#acquire(resource, options) : undefined
+      for (const resource of namesIn(resourceOf(...(parameters as never[])))) {
+        if (joined !== undefined && isHeldByAction(resource)) continue
+        const carried = joined && this.#tokenIn(joined, resource)
+        const lock =
+          carried === undefined
+            ? await this.#acquire(resource, options as AcquireOptions)
+            : undefined
         if (lock !== undefined) acquired.push(lock)
         tokens.push({ resource, token: carried ?? (lock as Lock).token })
       }
       return await transact(async () => {
-        isReleasedLater = call.joined !== undefined && this.#releaseAtEnd(release)
+        isReleasedLater = joined !== undefined && this.#releaseAtEnd(release)
         return await this.#whileHeld(acquired, () => this.#enter(tokens).then(method))
       })
     } finally {
@@ -95,16 +144,11 @@ export class MethodLocks {
     }
   }
 
-  /** @throws {InvalidOptionError} for a new lock within a try, whose cancel would not know of it. */
   #tokenIn(transaction: object, resource: string): number | undefined {
-    const trying = triesTransactions.get(transaction)
-    const entered = this.#entered.get(trying ?? transaction)?.get(resource)
-    if (trying !== undefined && entered === undefined) {
-      const text = `'${resource}' cannot be locked within a twoPhaseAction. Lock the action's own method, or one that calls it`
-      throw new InvalidOptionError(text)
-    }
     const global = asGlobal(transaction)
-    return entered ?? (global && fencingTokenOf(global, resource))
+    return (
+      this.#entered.get(transaction)?.get(resource) ?? (global && fencingTokenOf(global, resource))
+    )
   }
 
   #acquire(resource: string, options: AcquireOptions): Promise<Lock> {
@@ -140,8 +184,32 @@ export class MethodLocks {
     for (const token of tokens) {
       if (global !== undefined) carryFencingToken(global, token)
       entered.set(token.resource, token.token)
-      // In these modes only actions reach the database, and each passes the fences itself.
-      if (global?.mode !== 'tcc' && global?.mode !== 'saga') await passSqlFence(this.#sql, token)
     }
+    // In these modes only actions reach the database, and each passes the fences itself.
+    if (tokens.length > 0 && global?.mode !== 'tcc' && global?.mode !== 'saga')
+      await passSqlFence(this.#sql, tokens)
   }
+}
+
+/** @throws {InvalidOptionError} */
+function namesIn(resource: unknown): readonly string[] {
+  const names: readonly unknown[] = [resource].flat()
+  if (
+    names.every(
+      (name): name is string => typeof name === 'string' && name !== '' && !name.includes('\0'),
+    )
+  )
+    return [...new Set(names)].toSorted()
+  throw new InvalidOptionError(
+    'the resource of a locked method must be a name or a list of names, none empty or with NUL',
+  )
+}
+
+/** @throws {InvalidOptionError} for a new lock within a try, whose cancel would not know of it. */
+function isHeldByAction(resource: string): boolean {
+  const { tokens = [], global } = currentAction() ?? {}
+  const isHeld = tokens.some((one) => one.resource === resource)
+  if (isHeld || global === undefined) return isHeld
+  const text = `'${resource}' cannot be locked within a twoPhaseAction. Lock the action's own method, or one that calls it`
+  throw new InvalidOptionError(text)
 }

@@ -3,6 +3,7 @@ import type { SmartInitializingSingleton } from '@lockstep/framework/ioc'
 import {
   transactional,
   transactionAspect,
+  type TransactionAttributes,
   type Transactions,
 } from '@lockstep/framework/transactions'
 import { InvalidOptionError } from '@lockstep/process/async'
@@ -28,11 +29,8 @@ export function serviceAspect({ transactions, locks, actions, modes }: Parts): A
       const { target, method, parameters } = call
       const lock = locked.of(target, method)
       const action = twoPhaseAction.of(target, method)
-      const { propagation = 'required' } = transactional.of(target, method) ?? {}
-      if ((lock ?? action) !== undefined && mayHaveNoTransaction.includes(propagation))
-        throw new InvalidOptionError(
-          `${method} needs a transaction, so it cannot be ${propagation}`,
-        )
+      const attributes = transactional.of(target, method) ?? {}
+      if ((lock ?? action) !== undefined) checkMayWrite(method, attributes)
       const transact = (work: () => unknown): unknown => inTransaction.around(call, work)
       const work = (): unknown => {
         if (action === undefined) return proceed()
@@ -41,17 +39,35 @@ export function serviceAspect({ transactions, locks, actions, modes }: Parts): A
         return actions.call(call, action, { global, tokens }, proceed)
       }
       if (lock === undefined) return await transact(work)
+      const { propagation, timeoutMs, signal: given } = attributes
+      const signal = typeof given === 'function' ? given(...(parameters as never[])) : given
       const joined = propagation === 'requires-new' ? undefined : transactions.current()
-      return await locks.hold(lock, { parameters, joined: joined as object }, transact, work)
+      return await locks.hold(
+        lock,
+        { parameters, joined: joined as object, timeoutMs, signal },
+        transact,
+        work,
+      )
     },
     async afterSingletonsInstantiated(singletons = []) {
       await inTransaction.afterSingletonsInstantiated(singletons)
-      for (const { value } of annotatedMethods(locked, singletons)) checkLockAttributes(value)
-      actions.register(annotatedMethods(twoPhaseAction, singletons), modes)
+      const locking = annotatedMethods(locked, singletons)
+      const acting = annotatedMethods(twoPhaseAction, singletons)
+      for (const { bean, method } of [...locking, ...acting])
+        checkMayWrite(method, transactional.of(bean, method) ?? {})
+      for (const { value } of locking) checkLockAttributes(value)
+      actions.register(acting, modes)
     },
     [Symbol.dispose]: () => actions.close(),
   }
   return aspect
 }
 
-const mayHaveNoTransaction: readonly string[] = ['supports', 'not-supported', 'never']
+/** A fence is a write, and so is the record of an action. @throws {InvalidOptionError} */
+function checkMayWrite(method: string, { propagation, isReadOnly }: TransactionAttributes): void {
+  const mayHaveNone =
+    propagation === 'supports' || propagation === 'not-supported' || propagation === 'never'
+  if (!mayHaveNone && isReadOnly !== true) return
+  const text = `${method} is locked or a twoPhaseAction, which needs a transaction that may write. So it cannot be ${mayHaveNone ? propagation : 'read-only'}`
+  throw new InvalidOptionError(text)
+}

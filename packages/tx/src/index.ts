@@ -70,7 +70,7 @@ export type { PlannedStep, StepCall, Waits } from './saga/planned-step.ts'
 export type { SagaRecord, SagaStore, UnfinishedSaga } from './saga/saga-log.ts'
 export { type SagaAction, type SagaActions, SagaResource } from './saga/saga-resource.ts'
 export { type Finished, type SagaOptions, Sagas, type SagasOptions } from './saga/sagas.ts'
-export type { Database, SessionIn } from './local/transactions-of.ts'
+export { type Database, type SessionIn, transactionsOf } from './local/transactions-of.ts'
 export type { MysqlConnection, MysqlSession, MysqlSource } from './local/mysql/mysql-session.ts'
 export type {
   PostgresConnection,

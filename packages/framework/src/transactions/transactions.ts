@@ -246,18 +246,23 @@ export class Transactions<T> {
       throw new TransactionError('no-isolation', message)
     }
     if (mode !== undefined && manager.modeOf === undefined) {
-      const message = 'only a global transaction has a mode; use a GlobalTransactionManager'
+      const message =
+        'only a global transaction has a mode, and this work would begin a local one; leave the mode out, or give it a coordinator'
       throw new TransactionError('no-mode', message)
     }
-    const options = { isReadOnly, ...(isolation && { isolation }), ...(mode && { mode }) }
+    const options = {
+      isReadOnly,
+      ...(isolation && { isolation }),
+      ...(mode && { mode }),
+      ...(timeoutMs && { timeoutMs }),
+    }
     if (manager.signalOf === undefined || (timeoutMs ?? attributes.signal) === undefined) {
       return limited(attributes, async (limit) =>
         this.#runNew(await manager.begin(options), work, attributes, limit),
       )
     }
     const signal = signalFor(attributes)
-    const limits = { ...(timeoutMs && { timeoutMs }), ...(signal && { signal }) }
-    const transaction = await manager.begin({ ...options, ...limits })
+    const transaction = await manager.begin({ ...options, ...(signal && { signal }) })
     return this.#runNew(transaction, work, attributes, manager.signalOf(transaction))
   }
 

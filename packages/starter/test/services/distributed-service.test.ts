@@ -5,6 +5,7 @@ import { SqlSessionTemplate } from '@lockstep/framework/sql-session'
 import { LeasedSnowflake } from '@lockstep/idgen'
 import { type Lock, type Locks, memoryLocks } from '@lockstep/lock'
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
+import { outsideTransaction } from '@lockstep/tx/orm'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import {
   createTables,
@@ -118,6 +119,22 @@ describe.skipIf(!kinds.every(hasServer)).for(kinds)('two services on %s', (kind)
     await expect.poll(amount, patiently).toBe(9)
   })
 
+  test('a cancel that keeps failing is logged once under its id, and no recovery is claimed meanwhile', async () => {
+    const { transactions, sell, take, hooks, events, amount } = await twoServices(server)
+    hooks.beforeCancel = () => Promise.reject(new Error('a bug'))
+    let transaction: string | undefined
+    const work = () => failing(take().then(() => (transaction = currentTransactionId())))
+    await expect(transactions.run(() => sell(work), { mode: 'tcc' })).rejects.toThrow('no money')
+    const named = (name: string) => events.filter((one) => one.name === name)
+    await expect.poll(() => named('branch-failed').length, patiently).toBeGreaterThan(2)
+    for (const name of ['branch-failed', 'recovery-failed'])
+      expect(named(name).filter(({ level }) => level === 'warn')).toMatchObject([{ transaction }])
+    expect(named('phase-two-resumed')).toEqual([])
+    hooks.beforeCancel = () => undefined
+    await expect.poll(() => named('phase-two-resumed').length, patiently).toBe(1)
+    expect(await amount()).toBe(10)
+  })
+
   test('another incarnation cancels an action by its name', async () => {
     const { transactions, sell, take, restartStock, amount, calls } = await twoServices(server)
     const work = () => sell(() => failing(take().then(() => restartStock())))
@@ -137,6 +154,23 @@ describe.skipIf(!kinds.every(hasServer)).for(kinds)('two services on %s', (kind)
       transactions.run(take),
     ])
     expect(await amount()).toBe(6)
+  })
+
+  test("a local method waits for the global locks of a caller's AT branch", async () => {
+    const { transactions, sell, take, takeLocally, restartStock, amount } = await twoServices(
+      server,
+      locksWith([1]),
+    )
+    await restartStock({ locks: locksWith([2, 3]) })
+    const work = () =>
+      failing(
+        take().then(() =>
+          expect(outsideTransaction(takeLocally)).rejects.toMatchObject({ kind: 'conflict' }),
+        ),
+      )
+    await expect(transactions.run(() => sell(work), { mode: 'at' })).rejects.toThrow('no money')
+    await takeLocally()
+    expect(await amount()).toBe(9)
   })
 
   test("a method's attributes hold in a global transaction", async () => {

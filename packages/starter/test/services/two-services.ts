@@ -6,12 +6,19 @@ import { WebServer, webServer } from '@lockstep/framework/node'
 import { Namespace, SqlSessionTemplate } from '@lockstep/framework/sql-session'
 import { Transactions } from '@lockstep/framework/transactions'
 import { type Locks, memoryLocks } from '@lockstep/lock'
+import type { ObservedEvent } from '@lockstep/process/observe'
 import type { RunningServer } from '@lockstep/servers'
 import { type Mode, RecordedDecisions } from '@lockstep/tx'
 import { createPool } from 'mysql2/promise'
 import { Pool } from 'pg'
 import { onTestFinished } from 'vitest'
-import { distributedService, locked, RemoteServices, twoPhaseAction } from '../../src/index.ts'
+import {
+  actionResult,
+  distributedService,
+  locked,
+  RemoteServices,
+  twoPhaseAction,
+} from '../../src/index.ts'
 
 export const modes: readonly Mode[] = ['xa', 'at', 'tcc', 'saga']
 export const tables = { stock: 'id integer primary key, amount integer not null' }
@@ -74,16 +81,16 @@ export async function twoServices(server: RunningServer, locks: Locks = memoryLo
       await this.#sql.update(write, { amount: amount - 1 })
       return amount
     }
-    async keep(amount: number) {
-      calls.push(`confirm ${amount}`)
+    async keep() {
+      calls.push(`confirm ${String(actionResult())}`)
     }
-    async giveBack(amount: number) {
+    async giveBack() {
       await hooks.beforeCancel()
-      calls.push(`cancel ${amount}`)
+      calls.push(`cancel ${String(actionResult())}`)
       await this.#sql.update(increment, undefined)
     }
-    async undo(amount: number) {
-      calls.push(`undo ${amount}`)
+    async undo() {
+      calls.push(`undo ${String(actionResult())}`)
       await this.#sql.update(increment, undefined)
     }
   }
@@ -102,7 +109,9 @@ export async function twoServices(server: RunningServer, locks: Locks = memoryLo
     await context.refresh()
     return context
   }
-  const common = { modes, tables, observer: { onEvent: () => undefined } }
+  const events: ObservedEvent[] = []
+  const observer = { onEvent: (event: ObservedEvent) => void events.push(event) }
+  const common = { modes, tables, observer }
   const stockUrl = await newDatabase(server)
   const startStock = (own: { locks?: Locks } = {}) => {
     const database = poolAt(stockUrl)
@@ -149,6 +158,7 @@ export async function twoServices(server: RunningServer, locks: Locks = memoryLo
   return {
     calls,
     hooks,
+    events,
     shop,
     transactions: shop.getBean(Transactions),
     sell: <Value>(work: () => Promise<Value>) => shop.getBean(Shop).sell(work),

@@ -63,7 +63,7 @@ const transactionsBy: Readonly<
   sqlite: SqliteTransactions,
 }
 
-/** The local transactions of a database. */
+/** The local transactions of a database. They respect AT's global locks, like Seata's `@GlobalLock`. */
 export function transactionsOf<Session>(
   database: SqlDatabase<Session> | Database,
 ): SqlDatabase<Session> {

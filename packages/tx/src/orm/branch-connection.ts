@@ -54,7 +54,7 @@ export class BranchConnection {
     this.#onJoined(this.#transaction)
     const send = session[method]
     if (send !== undefined) return await send.call(session, ...statement)
-    const text = `'${this.#resource}' takes no statements in this mode. In an action of TCC or a saga, use inSession()`
+    const text = `'${this.#resource}' takes no statements in this mode. In an action of TCC or a saga, use inSession(). With the starter, mark the method as a twoPhaseAction`
     throw new TxError('invalid-option', text)
   }
 
