@@ -1,6 +1,6 @@
 import { type SqlClient, type SqlDialect, sqlFailureOf, type SqlRunner } from '@lockstep/drivers'
 import { withCallerReserve } from '@lockstep/drivers/internal'
-import { LockstepError, messageOf } from '@lockstep/process/async'
+import { messageOf } from '@lockstep/process/async'
 import { LockError, permanentFailure, storeFailure } from '../core/lock-error.ts'
 import type { Lock } from '../core/locks.ts'
 import { mayPass } from '../core/rules.ts'
@@ -115,11 +115,15 @@ function refusalOf(state: FenceState, resource: string, token: number): LockErro
   return state.isLost ? new LockError('lost', lost, { cause }) : cause
 }
 
+/** The SQLSTATE of a row under a global lock of AT, in PostgreSQL. */
+const globallyLocked = 'LS001'
+
 function fenceFailure(resource: string, cause: unknown): LockError {
   const failure = sqlFailureOf(cause)
   const problem = `the database did not check the token of '${resource}', so roll back`
   const text = `${problem}: ${messageOf(cause)}`
-  if (failure === 'conflict' || (cause instanceof LockstepError && cause.kind === 'conflict'))
+  const { code, kind } = Object(cause) as { readonly code?: unknown; readonly kind?: unknown }
+  if (failure === 'conflict' || kind === 'conflict' || code === globallyLocked)
     return conflict(`${text}. A new transaction may pass`, cause)
   if (failure === 'missing-table')
     return permanentFailure(`${text}: call createSqlFence once, with the same search_path`, cause)
