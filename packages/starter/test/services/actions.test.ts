@@ -161,7 +161,8 @@ describe.skipIf(!hasServer('mariadb'))('one service on mariadb', () => {
   test("a method's limits end its wait for a lock, and a name that is none is refused", async () => {
     const locks = memoryLocks()
     const { items } = await shelf(locks)
-    await using _held = await locks.acquire('a')
+    await locks.acquire('a')
+    onTestFinished(() => locks.close())
     await expect(items.hurry('a')).rejects.toThrow('500 ms')
     await expect(items.hurry('a', AbortSignal.abort('stop'))).rejects.toBe('stop')
     await expect(items.hurry(undefined as never)).rejects.toMatchObject({ kind: 'invalid' })

@@ -162,12 +162,11 @@ describe.skipIf(!kinds.every(hasServer)).for(kinds)('two services on %s', (kind)
       locksWith([1]),
     )
     await restartStock({ locks: locksWith([2, 3]) })
-    const work = () =>
-      failing(
-        take().then(() =>
-          expect(outsideTransaction(takeLocally)).rejects.toMatchObject({ kind: 'conflict' }),
-        ),
-      )
+    const work = async () => {
+      await take()
+      await expect(outsideTransaction(takeLocally)).rejects.toMatchObject({ kind: 'conflict' })
+      throw new Error('no money')
+    }
     await expect(transactions.run(() => sell(work), { mode: 'at' })).rejects.toThrow('no money')
     await takeLocally()
     expect(await amount()).toBe(9)

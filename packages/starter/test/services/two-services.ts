@@ -166,7 +166,7 @@ export async function twoServices(server: RunningServer, locks: Locks = memoryLo
     takeLocally: () => stock.getBean(Stock).take(),
     amount: async () =>
       Number((await sqlDriver(watching).query('select amount from stock')).rows[0]?.['amount']),
-    async restartStock(own?: { locks?: Locks }) {
+    restartStock: async (own?: { locks?: Locks }) => {
       const old = stock
       stock = await startStock(own)
       await old.close()
