@@ -104,6 +104,17 @@ for (const kind of ['postgres', 'mariadb'] as const) {
       await one.database.query('commit')
     })
 
+    test('a stale token does not hide an old snapshot', async () => {
+      await beginWithSnapshot(one)
+      await commitWith('stale and old', 2)
+      const tokens = ['fresh', 'stale and old'].map((resource) => ({ resource, token: 1 }))
+      const refusal = { kind: 'conflict' }
+      await expect(passSqlFence(one.database, tokens)).rejects.toMatchObject(
+        kind === 'postgres' ? refusal : { code: 'lost', cause: refusal },
+      )
+      await one.database.query('rollback')
+    })
+
     test('a snapshot from before the commit of an earlier release is refused', async () => {
       const lock = { resource: 'released', token: 3 }
       await other.database.query("insert into lock_fences values ('released', 1)")
