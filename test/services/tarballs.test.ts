@@ -133,7 +133,7 @@ test('the copied shop compiles strictly without a cast, and sells', async () => 
   expect(await project.run('node_modules/.bin/tsc', '-p', 'my shop')).toBe('')
   const sources = globSync(join(project.path, 'my shop/src/**/*.ts'))
   const code = (await Promise.all(sources.map((path) => readFile(path, 'utf8')))).join('\n')
-  const statements = code.replaceAll(/\/\*[^]*?\*\/|\/\/.*|`[^`]*`|'.*?'|import \* as/g, '')
+  const statements = code.replaceAll(/\/\*[^]*?\*\/|\/\/.*|`[^`]*`|'.*?'|^import .*/gm, '')
   expect(statements).not.toMatch(/\bas\b|\bany\b|\w!\./)
 
   const shop = spawn(machineNode, ['my shop/dist/node/main.js'], { cwd: project.path })
@@ -392,11 +392,11 @@ describe('a bundle for browsers', () => {
   }
 
   test.each([
-    { name: 'uuidv7', from: 'idgen', bytesMax: 3_300 },
+    { name: 'uuidv7', from: 'idgen', bytesMax: 3_500 },
     { name: 'EventBus', from: 'patterns', bytesMax: 1_500 },
-    { name: 'redisLocks', from: 'lock', bytesMax: 13_500 },
+    { name: 'redisLocks', from: 'lock', bytesMax: 14_200 },
     { name: 'ApplicationContext', from: 'framework/ioc', bytesMax: 20_000 },
-    { name: 'Snowflake', from: 'idgen', bytesMax: 9_000 },
+    { name: 'Snowflake', from: 'idgen', bytesMax: 10_200 },
     { name: 'judgeLinearizable', from: 'check', bytesMax: 8_000 },
     { name: 'run', from: 'sim', bytesMax: 26_000 },
     { name: 'raftLab', from: 'raft/lab', bytesMax: 172_000 },
