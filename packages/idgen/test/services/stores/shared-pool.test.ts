@@ -113,7 +113,7 @@ for (const kind of ['postgres', 'mariadb'] as const) {
       await sagas.run(saga, null)
     })
 
-    describe.runIf(kind === 'postgres')('only here', () => {
+    describe.for(kind === 'postgres' ? [kind] : [])('only in %s', () => {
       test('the rule holds for schemas and indexes too', async () => {
         const statements = [
           'create schema if not exists "Audit"',
