@@ -52,7 +52,7 @@ function finds(runner: Pick<SqlRunner, 'query'>, { sql, values }: Lookup): Promi
   )
 }
 
-/** The statements of a text, without the comments before them. */
+/** The statements of a script, without the comments before them. */
 function statementsIn(sql: string, dialect: SqlDialect): readonly string[] {
   return Array.from(codeOf(sql, dialect).matchAll(/[^\s;][^;]*/g), ({ 0: code, index: start }) =>
     sql.slice(start, start + code.length),

@@ -34,7 +34,7 @@ const castUses: Readonly<Record<string, readonly Use[]>> = {
   string: ['computed', 'ordered'],
 }
 
-/** MySQL keeps a parameter's type `DOUBLE` for later strings, so a statement with a double needs a text of its own. */
+/** MySQL keeps a parameter's type `DOUBLE` for later strings, so a statement with a double must be prepared separately. */
 const doublePlaceholder = '? /* double */'
 
 /**
@@ -82,7 +82,7 @@ function isLong(value: SqlValue | undefined): boolean {
 function castOf(value: SqlValue, use: Use): string | undefined {
   if (!isNumeral(value) || castUses[typeof value]?.includes(use) !== true) return undefined
   const text = String(value)
-  // Zeros in front are the sign of a text that is meant to be sorted as such.
+  // Leading zeros mark a string that is meant to be sorted as one.
   if (use === 'ordered' && /^0\d/.test(text)) return undefined
   const [, whole = '', fraction = '', exponent = '0'] = decimal.exec(text) ?? []
   if (/^[+-]?\d{1,19}$/.test(text) && BigInt.asIntN(64, BigInt(text)) === BigInt(text))
