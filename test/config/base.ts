@@ -7,7 +7,9 @@ import { closingLine } from './closing-line.ts'
 /** The root of the repository. */
 export const repository: string = join(import.meta.dirname, '../..')
 
-const resolveSource = `--import=${pathToFileURL(join(repository, 'test/config/resolve-source.js')).href}`
+const hooks = ['resolve-source.js', 'load-bundle.js'].map(
+  (name) => `--import=${pathToFileURL(join(repository, 'test/config', name)).href}`,
+)
 
 // The condition `module` leads to files for bundlers, which Node cannot load.
 const conditions = ['@lockstep/source', ...defaultServerConditions].filter(
@@ -34,7 +36,7 @@ const base: ViteUserConfig = {
     env: {
       // Tests start many processes from source. With this cache, only the first one strips the types.
       NODE_COMPILE_CACHE: join(repository, 'node_modules/.cache/compile'),
-      NODE_OPTIONS: `${process.env['NODE_OPTIONS'] ?? ''} ${resolveSource}`,
+      NODE_OPTIONS: `${process.env['NODE_OPTIONS'] ?? ''} ${hooks.join(' ')}`,
     },
     expect: { poll: { timeout: 30_000 } },
     ...native,

@@ -3,7 +3,12 @@ import { once } from 'node:events'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { changed, isAsPrinted, type Step } from '../tutorial.ts'
-import { environmentIn } from './repository-copy.ts'
+
+/** Where the commands of a page run. */
+interface Shell {
+  readonly cwd: string
+  readonly env: NodeJS.ProcessEnv
+}
 
 /** A short name for a step of a page. */
 export function titleOf(step: Step): string {
@@ -16,7 +21,7 @@ export function titleOf(step: Step): string {
  */
 async function outputOf(
   step: Step & { does: 'run' },
-  cwd: string,
+  { cwd, env }: Shell,
   givenUp: AbortSignal,
 ): Promise<string> {
   // The port of the page may be taken here.
@@ -25,7 +30,7 @@ async function outputOf(
   const command = written.replaceAll('npx lockstep', 'lockstep')
   const shell = spawn('sh', ['-c', `(${command}) 2>&1`], {
     cwd,
-    env: environmentIn(cwd),
+    env,
     stdio: ['pipe', 'pipe', 'inherit'],
     detached: true,
   })
@@ -53,14 +58,14 @@ async function outputOf(
 /** Does what a step says. Returns what a command printed if the page says otherwise. */
 export async function follow(
   step: Step,
-  cwd: string,
+  shell: Shell,
   givenUp: AbortSignal,
 ): Promise<string | undefined> {
   if (step.does === 'run') {
-    const output = await outputOf(step, cwd, givenUp)
+    const output = await outputOf(step, shell, givenUp)
     return isAsPrinted(output, step.printed) ? undefined : output
   }
-  const file = join(cwd, step.path)
+  const file = join(shell.cwd, step.path)
   await mkdir(dirname(file), { recursive: true })
   const isNew = step.does === 'write'
   await writeFile(file, isNew ? step.text : changed(await readFile(file, 'utf8'), step.text))

@@ -4,7 +4,7 @@ import type { TemporaryDirectory } from '@lockstep/servers'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { stepsOf } from '../tutorial.ts'
 import { follow, titleOf } from './follow.ts'
-import { copyOfRepository } from './repository-copy.ts'
+import { copyOfRepository, environmentIn } from './repository-copy.ts'
 
 const page = join(import.meta.dirname, '../../docs/new-area.md')
 
@@ -28,7 +28,8 @@ describe('the tutorial for a new area', () => {
     'step %i: %s %s',
     { timeout: 300_000 },
     async ([, , , step], { signal }) => {
-      expect(await follow(step, copy.path, signal)).toBeUndefined()
+      const shell = { cwd: copy.path, env: environmentIn(copy.path) }
+      expect(await follow(step, shell, signal)).toBeUndefined()
     },
   )
 })

@@ -4,37 +4,33 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { raftLab } from '@lockstep/raft/lab'
-import type { TemporaryDirectory } from '@lockstep/servers'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { temporaryDirectory } from '@lockstep/servers'
+import { afterAll, describe, expect, test } from 'vitest'
 import { stepsOf } from '../tutorial.ts'
 import { follow, titleOf } from './follow.ts'
-import { copyOfRepository, environmentIn } from './repository-copy.ts'
 
 const page = readFileSync(join(import.meta.dirname, '../../docs/operating.md'), 'utf8')
 const monitoring = readFileSync(join(import.meta.dirname, '../../docs/monitoring.md'), 'utf8')
 
-describe('the page for operators', () => {
-  let copy: TemporaryDirectory
-
-  beforeAll(async () => {
-    copy = await copyOfRepository()
-  })
+describe('the page for operators', async () => {
+  const directory = await temporaryDirectory('lockstep-operating-')
+  const PATH = `${join(import.meta.dirname, '../../node_modules/.bin')}:${process.env['PATH']}`
+  const shell = { cwd: directory.path, env: { ...process.env, PATH, NO_COLOR: '1' } }
 
   afterAll(async () => {
-    endCluster(join(copy.path, 'data/cluster.json'))
-    await copy.remove()
+    endCluster(join(directory.path, 'data/cluster.json'))
+    await directory.remove()
   })
 
   const steps = stepsOf(page).map((step, index) => [index + 1, titleOf(step), step] as const)
   test.for(steps)('step %i: %s', { timeout: 120_000 }, async ([, , step], { signal }) => {
-    expect(await follow(step, copy.path, signal)).toBeUndefined()
+    expect(await follow(step, shell, signal)).toBeUndefined()
   })
 
   test('explains every metric of a node', async () => {
     const args = ['cluster', 'raft', '--nodes', '1', '--dir', 'metrics']
     const cluster = spawn('lockstep', args, {
-      cwd: copy.path,
-      env: environmentIn(copy.path),
+      ...shell,
       stdio: ['pipe', 'pipe', 'inherit'],
     })
     const lines = createInterface({ input: cluster.stdout })
