@@ -6,10 +6,10 @@ export default configOf({
   include: ['{packages,apps}/*/test/services/**/*.test.ts', 'test/services/**/*.test.ts'],
   // The trial runs of the benchmarks, and the longest searches.
   exclude: process.env['LOCKSTEP_LONG'] === '1' ? [] : ['**/services/long/**'],
-  globalSetup: ['test/config/extras.ts'],
+  globalSetup: ['test/config/extras.ts', 'test/config/bundle.ts'],
   testTimeout: 120_000,
   // Concurrent tests wait for the ends of leases together.
   maxConcurrency: 8,
-  // These tests mostly wait for servers and processes.
-  maxWorkers: availableParallelism(),
+  // These tests often wait for servers and processes, so one more worker uses the idle time.
+  maxWorkers: availableParallelism() + 1,
 })

@@ -6,7 +6,13 @@ import { firstViolatingSeed, seedsFile } from './search.ts'
 
 const seeds = JSON.parse(readFileSync(seedsFile, 'utf8'))
 
-test.each(labs.flatMap((lab) => lab.flaws.map(({ name }) => [lab.name, name, lab] as const)))(
+/** `flaws.test.ts` replays every flaw. Shrinking does the same for all, so a quarter of each lab's will do. */
+const stride = process.env['LOCKSTEP_LONG'] === '1' ? 1 : 4
+const flaws = labs.flatMap((lab) =>
+  lab.flaws.filter((_, i) => i % stride === 0).map(({ name }) => [lab.name, name, lab] as const),
+)
+
+test.each(flaws)(
   'the run of %s with the flaw %s still violates when it is written out and shrunk',
   async (name, flaw, lab) => {
     const shrunkFrom = (seed = 0) =>

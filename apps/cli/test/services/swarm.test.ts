@@ -26,7 +26,7 @@ describe('swarm', () => {
   test('a flaw is found by any number of workers, made small, and replayed from its file and its link', async () => {
     await inDirectory(async (directory) => {
       const out = join(directory, 'found.json')
-      const args = ['--runs', '300', '--flaw', 'apply-twice', '--out', out]
+      const args = ['--runs', '300', '--flaw', 'vote-twice', '--out', out]
       const { code, verdict, found } = await alikeForAnyWorkers(args)
       expect(verdict.is).toBe('violated')
       expect(code).toBe(0)
@@ -36,7 +36,7 @@ describe('swarm', () => {
         expect(JSON.parse(replay.stdout).verdict).toEqual(verdict)
         expect(replay.code).toBe(0)
       }
-      expect(JSON.parse(await readFile(out, 'utf8'))).toMatchObject({ flaws: ['apply-twice'] })
+      expect(JSON.parse(await readFile(out, 'utf8'))).toMatchObject({ flaws: ['vote-twice'] })
     })
   })
 

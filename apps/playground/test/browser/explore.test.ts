@@ -1,7 +1,7 @@
 import { encodeLink, explore } from '@lockstep/sim'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { labNamed } from '../../src/areas.ts'
-import { findChromium, Playground } from './browser.ts'
+import { drawSeldom, findChromium, Playground } from './browser.ts'
 
 describe.skipIf(!findChromium())('the link of a counterexample', () => {
   let playground: Playground
@@ -23,6 +23,7 @@ describe.skipIf(!findChromium())('the link of a counterexample', () => {
       `?lang=en#${encodeLink(counterexample.scenario)}`,
     )
     await page.locator('[data-node="n1"]').waitFor()
+    await drawSeldom(page)
     await page.getByRole('button', { name: 'Play' }).click()
     await page.getByText(verdict.text).first().waitFor({ timeout: 90_000 })
     expect(errors).toEqual([])

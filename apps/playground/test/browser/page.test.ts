@@ -3,8 +3,8 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { labs } from '../../src/areas.ts'
 import { en } from '../../src/texts/en.ts'
+import { zh } from '../../src/texts/zh.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
-import { speakers } from './speakers.ts'
 
 const [lab] = labs as [(typeof labs)[number]]
 const { experiments } = lab
@@ -90,26 +90,23 @@ describe.skipIf(!findChromium())('the page', () => {
     await page.close()
   })
 
-  test.each(speakers)(
-    'goes live in $language: the same click crashes a process',
-    async (speaker) => {
-      const { language, texts } = speaker
-      const { page, errors } = await playground.open(`?lang=${language}`)
-      await drawSeldom(page)
-      await page.getByTestId('way-live').click()
-      await page.getByTestId('live-panel').waitFor()
-      await page.locator(leader).waitFor()
-      const first = await crashLeader(page, texts)
-      await page.locator(`[data-node="${first}"][data-state="down"]`).waitFor()
-      await page.locator(`${leader}:not([data-node="${first}"])`).waitFor()
-      await page.getByTestId('console-input').fill('put browser 42')
-      await page.getByTestId('console-run').click()
-      await page.getByTestId('console-output').getByText('put browser = 42').waitFor()
-      await page.locator('[data-testid="verdict-chip"][data-verdict="holds"]').waitFor()
-      expect(errors).toEqual([])
-      await page.close()
-    },
-  )
+  // `class.test.ts` does this in English.
+  test('goes live in Chinese: the same click crashes a process', async () => {
+    const { page, errors } = await playground.open('?lang=zh')
+    await drawSeldom(page)
+    await page.getByTestId('way-live').click()
+    await page.getByTestId('live-panel').waitFor()
+    await page.locator(leader).waitFor()
+    const first = await crashLeader(page, zh)
+    await page.locator(`[data-node="${first}"][data-state="down"]`).waitFor()
+    await page.locator(`${leader}:not([data-node="${first}"])`).waitFor()
+    await page.getByTestId('console-input').fill('put browser 42')
+    await page.getByTestId('console-run').click()
+    await page.getByTestId('console-output').getByText('put browser = 42').waitFor()
+    await page.locator('[data-testid="verdict-chip"][data-verdict="holds"]').waitFor()
+    expect(errors).toEqual([])
+    await page.close()
+  })
 
   test('runs a scenario by itself, in a worker, to the very trace that Node has', async () => {
     if (experiment === undefined) throw new Error('there is no such experiment')

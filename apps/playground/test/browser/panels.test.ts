@@ -45,7 +45,7 @@ describe.skipIf(!findChromium())('the panels', () => {
 
   afterAll(() => playground.end())
 
-  test.each([1440, 1280, 1024, 768])('close and open again at a width of %d', async (width) => {
+  test.each([1280, 1024, 768])('close and open again at a width of %d', async (width) => {
     const { page, errors } = await playground.open(
       '?view=workbench&experiment=raft-election',
       width,

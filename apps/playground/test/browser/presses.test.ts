@@ -2,7 +2,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findChromium, Playground } from './browser.ts'
 import { MonkeyTester } from './monkey-tester.ts'
 
-const presses = process.env['LOCKSTEP_LONG'] === '1' ? 150 : 50
+const isLong = process.env['LOCKSTEP_LONG'] === '1'
+const presses = isLong ? 150 : 50
 /** A generous timeout, for busy machines. */
 const timeout = 600_000
 const seed = Number(process.env['LOCKSTEP_SEED'] ?? 1)
@@ -16,7 +17,7 @@ describe.skipIf(!findChromium())('whatever a person presses', () => {
 
   afterAll(() => playground.end())
 
-  test.for([1440, 1280, 1024, 768])(
+  test.for(isLong ? [1440, 1280, 1024, 768] : [1280, 768])(
     'the page has no error at a width of %d',
     { timeout },
     async (width) => {

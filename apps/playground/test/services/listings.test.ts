@@ -9,10 +9,11 @@ import { readRecording } from '../../src/java/stored-recordings.ts'
 import { isAvailable } from '@lockstep/servers'
 import { afterAll, describe, expect, test } from 'vitest'
 import { experiments } from '../../src/explanations/experiments.ts'
+import { artifactsOf } from '../../src/listings/commands.ts'
 import { forDebian, jars } from '../../src/listings/debian-spring.ts'
 import { excerptsOf } from '../../src/listings/excerpts.ts'
 import { canRecord, compileRecorder } from '../../src/listings/jvm.ts'
-import { lessonOf, parseLesson } from '../../src/listings/listing.ts'
+import { type Lesson, lessonOf, parseLesson } from '../../src/listings/listing.ts'
 import { record } from '../../src/listings/recording.ts'
 
 const root = join(import.meta.dirname, '..', '..', '..', '..')
@@ -50,6 +51,22 @@ const oneOfEach = (all: typeof listings) =>
     (one, i) => all.findIndex(({ commands }) => commands?.join() === one.commands?.join()) === i,
   )
 
+/** What a lesson asks of the recorder: its kinds of settings, and its libraries. */
+const demandsOf = ({ program, before }: Lesson) =>
+  [...(before ? [before] : []), program].flatMap(({ java, settings }) => [
+    ...settings.map(([key]) => key),
+    ...artifactsOf(java),
+  ])
+
+/** The first lesson with each demand. `npm test` shows that no listing has changed since it was recorded. */
+const oneForEachDemand = (all: readonly Lesson[]) => [
+  ...new Set(
+    all
+      .flatMap(demandsOf)
+      .flatMap((demand) => all.find((one) => demandsOf(one).includes(demand)) ?? []),
+  ),
+]
+
 /** Runs the commands of the page in a new folder, and returns what the last one prints. */
 async function runAsShown(
   listing: (typeof listings)[number],
@@ -78,8 +95,9 @@ describe.skipIf(!hasJava)('the Java listings', () => {
   })
 
   test('give the stored recordings when they are recorded again', { timeout }, async () => {
-    const recordings = await record(recordable)
-    for (const [i, { id }] of recordable.entries())
+    const chosen = process.env['LOCKSTEP_LONG'] === '1' ? recordable : oneForEachDemand(recordable)
+    const recordings = await record(chosen)
+    for (const [i, { id }] of chosen.entries())
       expect.soft(recordings[i], id).toEqual(await readRecording(id))
   })
 

@@ -109,8 +109,8 @@ async function sell(flags: readonly string[], atEnd: (end: () => Promise<unknown
 }
 
 // Each mode takes over a minute, so only the long tests try all of them on both servers.
-const modes =
-  process.env['LOCKSTEP_LONG'] === '1' ? ['xa', 'at', 'tcc', 'saga'] : [usesMysql ? 'xa' : 'tcc']
+const isLong = process.env['LOCKSTEP_LONG'] === '1'
+const modes = isLong ? ['xa', 'at', 'tcc', 'saga'] : [usesMysql ? 'xa' : 'tcc']
 
 describe.runIf(hasServer('mariadb') && hasServer('redis')).for(modes)(
   'the shop on MySQL or MariaDB in %s',
@@ -127,6 +127,9 @@ describe.runIf(hasServer('mariadb') && hasServer('redis')).for(modes)(
       expect(sale.history.some(({ type }) => type === 'info')).toBe(true)
       expect(areRunning).toEqual([true, true, true])
     })
+
+    // One server shows that the rules can fail.
+    if (usesMysql && !isLong) return
 
     // Whether a pause falls between the read and the write depends on real time.
     test.concurrent('oversells without the fence', { timeout, retry: 2 }, async ({
