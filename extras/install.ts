@@ -17,7 +17,7 @@ import {
   realpathSync,
 } from 'node:fs'
 import { rm } from 'node:fs/promises'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { linkCommands, linkFolder, tryLinkFolder, unlink } from './links.ts'
 
 const root = join(import.meta.dirname, '..')
@@ -44,15 +44,32 @@ export async function installExtras(): Promise<void> {
   linkCommands(join(installed, 'node_modules/.bin'), join(modules, '.bin'))
 }
 
-/** `npm install` in the checkout takes the links for strays, and removes the dependencies behind them too. */
+interface LockedPackage {
+  readonly optional?: boolean
+  readonly os?: readonly string[]
+  readonly cpu?: readonly string[]
+}
+
+/**
+ * `npm install` in the checkout takes the links for strays, and removes the dependencies behind them too. And npm
+ * succeeds although it could not download a tool's binary, because each platform's package is optional.
+ */
 function isComplete(installed: string): boolean {
   const lockfile = join(installed, 'package-lock.json')
   if (!existsSync(lockfile)) return false
   const { packages } = JSON.parse(readFileSync(lockfile, 'utf8')) as {
-    readonly packages: Readonly<Record<string, { readonly optional?: boolean }>>
+    readonly packages: Readonly<Record<string, LockedPackage>>
   }
-  return Object.entries(packages).every(
-    ([path, { optional = false }]) => optional || existsSync(join(installed, path)),
+  const exists = ([path]: readonly [string, unknown]): boolean => existsSync(join(installed, path))
+  const all = Object.entries(packages)
+  const binaries = all.filter(
+    ([, { os, cpu }]) => os?.includes(process.platform) && cpu?.includes(process.arch),
+  )
+  // A tool may have one for each C library, of which npm takes one.
+  const tools = Map.groupBy(binaries, ([path]) => dirname(path))
+  return (
+    all.every((one) => one[1].optional === true || exists(one)) &&
+    tools.values().every((ofTool) => ofTool.some(exists))
   )
 }
 
@@ -72,7 +89,13 @@ async function install(installed: string): Promise<void> {
     stdio: ['ignore', process.stderr.fd, process.stderr.fd],
   })
   const [code] = await once(npm, 'exit')
-  if (code !== 0 || !tryLinkFolder(attempt, installed)) await remove(attempt)
+  let isLinked = false
+  try {
+    if (code === 0 && isComplete(attempt)) isLinked = tryLinkFolder(attempt, installed)
+    else if (code === 0) console.error("npm could not download a tool's binary for this machine.")
+  } finally {
+    if (!isLinked) await remove(attempt)
+  }
   if (!existsSync(installed)) {
     throw new Error(
       'The extras could not be installed; the reason is above. They need npm and access to its registry. Run the command again to retry.',

@@ -10,7 +10,7 @@ import { expect, onTestFinished, test } from 'vitest'
 
 /** Installs `tool`, whose command prints the version in the lockfile. `HALFWAY` is a command that runs in between. */
 const npm = `#!/bin/sh
-mkdir -p node_modules/.bin node_modules/tool/node_modules/part
+mkdir -p node_modules/.bin node_modules/tool/node_modules/part node_modules/@tool/glibc
 eval "$HALFWAY"
 cp package-lock.json node_modules/tool/command
 ln -s ../tool/command node_modules/.bin/tool
@@ -22,7 +22,14 @@ async function checkout() {
   onTestFinished(() => directory.remove())
   const at = (path: string): string => join(directory.path, path)
   const lock = (version: number): void => {
-    const packages = { 'node_modules/tool/node_modules/part': {}, other: { optional: true } }
+    const binary = { optional: true, os: [process.platform], cpu: [process.arch] }
+    const packages = {
+      'node_modules/tool/node_modules/part': {},
+      'node_modules/@tool/glibc': binary,
+      'node_modules/@tool/musl': binary,
+      'node_modules/@other/aix': { ...binary, os: ['aix'] },
+      other: { optional: true },
+    }
     writeFileSync(at('extras/package-lock.json'), JSON.stringify({ version, packages }))
   }
   await cp(join(import.meta.dirname, '../../extras'), at('extras'), { recursive: true })
@@ -71,6 +78,11 @@ test.each([
 
 test.each([
   ['fails', 'exit 1', { code: 2, stderr: expect.stringContaining('could not be installed') }],
+  [
+    'misses a binary',
+    'rm -r node_modules/@tool',
+    { code: 2, stderr: expect.stringContaining("a tool's binary") },
+  ],
   ['is killed', 'kill -9 0', { code: null }],
 ])('an install that %s does not count, and the next one removes it', async (_, halfway, end) => {
   const { install, version, attempts } = await checkout()
