@@ -96,6 +96,14 @@ describe.concurrent('a mistake gets one sentence', () => {
     await expect(testProgram(sh(script), once, { initTimeoutMs: 1_000 })).rejects.toThrow(said)
   })
 
+  test.for([
+    ['node 张三\u3000作业.js', ['node', '张三\u3000作业.js']],
+    ["node O'Neil.js --name O'Hara", ['node', "O'Neil.js", '--name', "O'Hara"]],
+    [`java -Dname='a b' "it's"\t'c d'`, ['java', '-Dname=a b', "it's", 'c d']],
+  ] as const)('the words of %s', ([text, words]) => {
+    expect(commandOf(text)).toEqual(words)
+  })
+
   test('a wrong path with spaces', async () => {
     const folder = join(directory.path, '我的 作业')
     await mkdir(folder)
