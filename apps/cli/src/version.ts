@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 
 /** What identifies a build beyond its version number. A packed manifest has these fields. */
 export interface Build {
-  /** The commit, with `-dirty` if files have changed. An unpacked archive has none. */
+  /** The commit, with `-dirty` if files have changed. */
   readonly gitHead?: string | undefined
   /** Whether the code has changed since the release of its version. */
   readonly isAhead?: boolean
@@ -18,13 +18,25 @@ function git(root: URL, ...args: readonly string[]): string | undefined {
   return status === 0 ? stdout.trim() : undefined
 }
 
+/** Without history, only the subject that `.ci/release` gives its commit shows a release. */
+const isRelease = (subject: string): boolean => /^release: \d+\.\d+\.\d+$/.test(subject)
+
+/** The commit and its subject, which `git archive` has written into an archive such as GitHub's ZIP. */
+function archivedCommit(root: URL): readonly string[] {
+  const file = new URL('pack/archived-commit.txt', root)
+  const text = existsSync(file) ? readFileSync(file, 'utf8') : ''
+  return /^([0-9a-f]{8})[0-9a-f]* (.*)/.exec(text)?.slice(1) ?? []
+}
+
 /** Whether any file differs from the commit that set the version. A clone need not have that commit's tag. */
 function differsFromRelease(root: URL): boolean {
+  const isShallow = git(root, 'rev-parse', '--is-shallow-repository') === 'true'
+  if (isShallow && !isRelease(git(root, 'log', '-1', '--format=%s') ?? '')) return true
   const release = git(root, 'log', '-1', '--format=%H', '-G^  "version"', '--', 'package.json')
   return Boolean(release && git(root, 'diff', '--shortstat', release, '--'))
 }
 
-/** These also show in an archive or a shallow clone, which have no history. */
+/** These also show in a copy of the files alone. */
 function hasChangesets(root: URL): boolean {
   const folder = new URL('.changeset', root)
   return existsSync(folder) && readdirSync(folder).some((name) => name.endsWith('.md'))
@@ -32,9 +44,11 @@ function hasChangesets(root: URL): boolean {
 
 /** The build of a checkout, by its root. */
 export function buildAt(root: URL): Build {
+  const [archived, subject] = archivedCommit(root)
+  const isLaterArchive = subject !== undefined && !isRelease(subject)
   return {
-    gitHead: git(root, 'describe', '--always', '--dirty', '--abbrev=8', '--exclude=*'),
-    isAhead: hasChangesets(root) || differsFromRelease(root),
+    gitHead: git(root, 'describe', '--always', '--dirty', '--abbrev=8', '--exclude=*') ?? archived,
+    isAhead: isLaterArchive || hasChangesets(root) || differsFromRelease(root),
   }
 }
 

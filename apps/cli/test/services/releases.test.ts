@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { pathToFileURL } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { inDirectory } from '@lockstep/servers'
 import { expect, test } from 'vitest'
 import { buildAt, versionText } from '../../src/version.ts'
@@ -51,6 +51,32 @@ test('a checkout says its commit, and whether it is ahead of its release', () =>
     expect(shown('inner/')).toBe('V')
     write('inner/.changeset/fix.md', '')
     expect(shown('inner/')).toBe('V+ahead')
+  }))
+
+test('an archive and a shallow clone say so too, although no changeset waits', () =>
+  inDirectory(async (cwd) => {
+    const sh = (line: string) =>
+      execFileSync('sh', ['-ec', line], {
+        cwd,
+        encoding: 'utf8',
+        env: { ...process.env, ROOT: fileURLToPath(new URL('../../../..', import.meta.url)) },
+      })
+    sh(`git init --quiet origin; mkdir origin/pack; cp "$ROOT/.gitattributes" origin
+      cp "$ROOT/pack/archived-commit.txt" origin/pack; echo '  "version": "1.0.0"' > origin/package.json`)
+    for (const [subject, ahead] of [
+      ['release: 1.0.0', ''],
+      ['raft: a "fix"', 'ahead.'],
+    ]) {
+      const head =
+        sh(`rm -rf archive shallow; mkdir archive; cd origin; echo more >> code; git add .
+        git -c user.name=test -c user.email=test@example.com commit --quiet --message='${subject}'
+        git archive HEAD | tar -x -C ../archive; git clone --quiet --depth 1 "file://$PWD" ../shallow
+        git rev-parse HEAD`).slice(0, 8)
+      for (const copy of ['origin', 'archive', 'shallow']) {
+        const build = buildAt(pathToFileURL(`${cwd}/${copy}/`))
+        expect([copy, versionText('V', build)]).toEqual([copy, `V+${ahead}${head}`])
+      }
+    }
   }))
 
 test('list --json has the earlier fields `story` and `watch` too', async () => {
