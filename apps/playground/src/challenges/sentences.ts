@@ -171,5 +171,7 @@ export const noteSentences: Readonly<Record<'en' | 'zh', Sentences>> = {
 
 /** Formats a report's note, without a full stop. */
 export function sayNote(fact: Fact, language: 'en' | 'zh'): string {
-  return new Speaker({ language, sentences: noteSentences[language] }).say(fact)
+  const said = new Speaker({ language, sentences: noteSentences[language] }).say(fact)
+  // A quoted message may end with a full stop of its own.
+  return said.replaceAll(/(?<=\w)\.(?=\. |。)/g, '')
 }

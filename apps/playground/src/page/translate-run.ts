@@ -39,6 +39,17 @@ export function translateFact(
   ).say(fact)
 }
 
+/** A verdict's sentence behind its label. An undecided one would begin with that label again. */
+export function translateReason(
+  run: Run | undefined,
+  verdict: Parameters<typeof translateFact>[1],
+): string {
+  return translateFact(run, verdict).replace(
+    /^(?:Unknown: |Undecided: |无法判定：)(\p{Ll}+\b(?= ))?/u,
+    (_, word: string = '') => `${word.charAt(0).toUpperCase()}${word.slice(1)}`,
+  )
+}
+
 /** Localizes a string from a lab's views, using its label if it has one. */
 export function translateLabel(
   run: Run | undefined,

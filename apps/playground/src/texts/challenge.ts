@@ -71,7 +71,7 @@ export const challenge = {
   stop: (sentence: string) => `${sentence}.`,
   missed: (goal: string) => `Missed goal: ${goal}.`,
   note: (sentence: string, line: number | undefined) =>
-    line === undefined ? `${sentence}.` : `Line ${line}: ${sentence}.`,
+    `${line === undefined ? '' : `Line ${line}: `}${sentence.replace(/\.$/, '')}.`,
   tried: ({ scenarios, generated = 0, inputs, states = 0, seeds }: Report['tried']) =>
     `Tried ${counted(scenarios, 'stored scenario')}${generated === 0 ? '' : `, ${counted(generated, 'generated scenario')}`}${inputs === 0 ? '' : `, ${counted(inputs, 'input')}`}${states === 0 ? '' : `, ${counted(states, 'state')} of a systematic search`} and ${counted(seeds, 'fresh seed')}. That is evidence, not a proof.`,
   bySeed: (seed: number, before: number, after: number) =>

@@ -69,7 +69,8 @@ export const challengeZh: typeof challenge = {
   },
   stop: (sentence) => `${sentence}。`,
   missed: (goal) => `未达成的目标：${goal}。`,
-  note: (sentence, line) => (line === undefined ? `${sentence}。` : `第 ${line} 行：${sentence}。`),
+  note: (sentence, line) =>
+    `${line === undefined ? '' : `第 ${line} 行：`}${sentence.replace(/[.。]$/, '')}。`,
   tried: ({ scenarios, generated = 0, inputs, states = 0, seeds }) =>
     `已尝试 ${count.format(scenarios)} 个预设场景${generated === 0 ? '' : `、${count.format(generated)} 个自动生成的场景`}${inputs === 0 ? '' : `、${count.format(inputs)} 组输入`}${states === 0 ? '' : `、系统性搜索的 ${count.format(states)} 个状态`}和 ${count.format(seeds)} 个新种子。这是证据，但不是证明。`,
   bySeed: (seed, before, after) =>

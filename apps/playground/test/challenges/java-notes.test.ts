@@ -16,6 +16,12 @@ const line = template.split('\n').indexOf('HERE') + 1
 const mainWith = (code: string): string => template.replace('HERE', () => code)
 const said = (note: Note | undefined) => [note?.line, note && sayNote(note.fact, 'en')]
 
+test('a message that ends with a full stop gets no second one', () => {
+  const fact = { say: 'step-failed', text: 'Out of stock.', node: 'n1', input: 'Next' }
+  expect(sayNote(fact, 'en')).toBe('Out of stock. n1 was handling Next')
+  expect(sayNote({ ...fact, say: 'java-modified' }, 'zh')).toMatch(/^Out of stock。/)
+})
+
 const refused = [
   ['Thread.sleep(100);', /^Thread\.sleep blocks.*self\.sleep/],
   ['TimeUnit.MILLISECONDS.sleep(1);', /self\.sleep/],

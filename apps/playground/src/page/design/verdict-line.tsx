@@ -5,7 +5,7 @@ import type { Editor } from '../form/editor.ts'
 import { EndFaults } from '../form/fault-list.tsx'
 import { words } from '../form/words.ts'
 import { texts } from '../texts.ts'
-import { translateFact } from '../translate-run.ts'
+import { translateReason } from '../translate-run.ts'
 
 /** The verdict of the run with its sentence. It stays in view while the form and the results scroll. */
 export function VerdictLine(props: { editor: Editor }): JSX.Element {
@@ -14,7 +14,7 @@ export function VerdictLine(props: { editor: Editor }): JSX.Element {
   const verdict = () => judged()?.verdict
   const sentence = (): string => {
     const current = verdict()
-    if (current !== undefined) return translateFact(model.run(), current)
+    if (current !== undefined) return translateReason(model.run(), current)
     return isAbandoned() ? words.figures.stopped : ''
   }
   const hasMissed = (): boolean => {

@@ -2,7 +2,7 @@ import { type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { goToViolation } from '../app/navigation.ts'
 import { texts } from '../texts.ts'
-import { translateFact } from '../translate-run.ts'
+import { translateReason } from '../translate-run.ts'
 
 /** The checkers' verdict on the run. */
 export function Outcome(): JSX.Element {
@@ -13,7 +13,7 @@ export function Outcome(): JSX.Element {
       {(current) => (
         <div class="outcome" data-verdict={current().is}>
           <strong>{texts.verdict[current().is]}</strong>
-          <p>{translateFact(model.run(), current())}</p>
+          <p>{translateReason(model.run(), current())}</p>
           <Show when={current().is === 'violated'}>
             <button type="button" class="link" onClick={() => goToViolation(model)}>
               {texts.verdict.toViolation}
