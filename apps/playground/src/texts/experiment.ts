@@ -28,8 +28,8 @@ export const experiment = {
 
   load: {
     label: 'Kind of load',
-    closed: 'A number of clients',
-    open: 'A rate of arrivals',
+    closed: 'Clients',
+    open: 'Arrival rate',
     none: 'None',
     scripted: (n: number) => `The scenario also has operations of its own: ${count.format(n)}.`,
   },

@@ -82,6 +82,7 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
     )
     expect(verdicts).toEqual([0, 1, 2].map(() => ['holds', verdicts[0]?.[1]]))
     await owner.getByTestId('end-live').dblclick()
+    await owner.getByTestId('end-live').click()
     await viewer.getByText('The host has ended the live run.').waitFor()
     // Although it was reloaded, the page returns to the experiment, and not to a lesson.
     await owner.getByTestId('go-live').click()

@@ -261,7 +261,7 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
     const { page } = await playground.open('?lang=en&experiment=raft-leader-crash')
     const user = new User(page)
     await user.press('Continue as your own experiment')
-    await user.choose('Kind of load', 'A rate of arrivals')
+    await user.choose('Kind of load', 'Arrival rate')
     await expect
       .poll(async () => (await user.figure('answered'))[0]?.[1], patiently)
       .toBeGreaterThan(100)

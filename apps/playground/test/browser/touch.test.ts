@@ -59,6 +59,46 @@ describe.skipIf(!findChromium())('on a touch screen of 390 px', () => {
     await page.close()
   })
 
+  test('the second tap of a double tap chooses nothing, and a later tap there does', async () => {
+    const page = await open('experiment=raft-election&step=3')
+    const { x, y } = await middleOf(page.locator('[data-node=n3][data-role=leader]'))
+    await page.clock.setFixedTime(1_000)
+    await page.touchscreen.tap(x, y)
+    await page.getByRole('menu').waitFor()
+    await page.touchscreen.tap(x, y)
+    await drawn(page)
+    expect(await page.getByRole('menu').count()).toBe(1)
+    await page.clock.setFixedTime(2_000)
+    await page.touchscreen.tap(x, y)
+    await page.getByRole('menu').waitFor({ state: 'detached' })
+    await page.close()
+  })
+
+  test.for([
+    { width: 390, height: 664 },
+    { width: 750, height: 340 },
+  ])('the picture and the inspector have room in $width × $height', async (viewport) => {
+    const page = await open('experiment=raft-election&view=workbench')
+    await page.setViewportSize(viewport)
+    await page.getByTestId('space-time').tap()
+    await page.getByTestId('verdict-chip').tap()
+    for (const part of ['.centre', '.inspector'])
+      expect((await page.locator(part).boundingBox())?.height).toBeGreaterThanOrEqual(300)
+    await page.close()
+  })
+
+  test("the hits of the first page's search are on the screen", async () => {
+    const page = await open('lang=zh')
+    await page.getByRole('combobox').fill('锁')
+    const hit = await page.getByRole('option').first().boundingBox()
+    expect(hit?.y).toBeLessThan(200)
+    const [bar, field] = await Promise.all(
+      ['.lesson-bar', '.finder input'].map((part) => page.locator(part).boundingBox()),
+    )
+    expect(field?.y).toBeGreaterThanOrEqual(bar?.height ?? Number.NaN)
+    await page.close()
+  })
+
   test('the end of a long press clicks nothing', async () => {
     const page = await open('experiment=raft-election&step=3')
     const input = await page.context().newCDPSession(page)

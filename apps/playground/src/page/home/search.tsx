@@ -55,6 +55,8 @@ export function Search(): JSX.Element {
         onInput={(event) => {
           setQuery(event.currentTarget.value)
           setActive(0)
+          // On a phone, the hits would be below the screen or behind the keyboard.
+          if (matchMedia('(pointer: coarse)').matches) event.currentTarget.scrollIntoView()
         }}
         onFocus={() => setOpen(true)}
         onBlur={() => setOpen(false)}

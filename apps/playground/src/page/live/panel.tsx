@@ -56,7 +56,7 @@ export function LivePanel(props: { session: LiveSession }): JSX.Element {
   )
 }
 
-/** With others watching, it takes a second click. */
+/** With others watching, it takes a second click, which is not that of a double click. */
 function EndButton(props: { viewers: number }): JSX.Element {
   const { model } = useApp()
   const [isArmed, setArmed] = createSignal(false)
@@ -66,8 +66,8 @@ function EndButton(props: { viewers: number }): JSX.Element {
       class="button"
       data-testid="end-live"
       onBlur={() => setArmed(false)}
-      onClick={() => {
-        if (props.viewers > 1 && !isArmed()) setArmed(true)
+      onClick={({ detail }) => {
+        if (props.viewers > 1 && (!isArmed() || detail > 1)) setArmed(true)
         else attempt(model, { type: 'end-live' })
       }}
     >

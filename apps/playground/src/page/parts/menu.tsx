@@ -12,11 +12,28 @@ export interface MenuItem {
 export interface PositionedMenu {
   readonly x: number
   readonly y: number
+  /** The click that opened it, if that was not at `x` and `y`. */
+  readonly openedBy?: MouseEvent
   readonly label: string
   readonly items: readonly MenuItem[]
 }
 
 const edge = 8
+const doubleTap = { ms: 500, px: 30 } as const
+
+/**
+ * A menu may open under the finger, where the second tap of a double tap would choose an item. Not every browser
+ * counts taps in `detail`, so time and place decide.
+ */
+function doubleTapGuard(at: PositionedMenu): (run: () => void) => (event: MouseEvent) => void {
+  const { x, y } = at.openedBy ?? at
+  const openedAt = Date.now()
+  return (run) =>
+    ({ clientX, clientY }) => {
+      const isNear = Math.hypot(clientX - x, clientY - y) < doubleTap.px
+      if (!isNear || Date.now() - openedAt >= doubleTap.ms) run()
+    }
+}
 
 /** A menu with arrow keys. It closes after Escape, a choice, or a click elsewhere. */
 export function Menu(props: { at: PositionedMenu; close: () => void }): JSX.Element {
@@ -27,6 +44,7 @@ export function Menu(props: { at: PositionedMenu; close: () => void }): JSX.Elem
     props.close()
     if (before instanceof HTMLElement) before.focus({ preventScroll: true })
   }
+  const unlessSecondTap = doubleTapGuard(props.at)
   const focusItem = (by: number): void => {
     const items = [...list.querySelectorAll<HTMLElement>('[role=menuitem]')]
     const now = items.indexOf(document.activeElement as HTMLElement)
@@ -50,7 +68,7 @@ export function Menu(props: { at: PositionedMenu; close: () => void }): JSX.Elem
   }
   return (
     <Portal>
-      <Backdrop close={close} />
+      <Backdrop close={close} onTap={unlessSecondTap(close)} />
       <div
         class="menu"
         role="menu"
@@ -71,10 +89,10 @@ export function Menu(props: { at: PositionedMenu; close: () => void }): JSX.Elem
               role="menuitem"
               tabindex="-1"
               classList={{ apart: item.hasSeparator === true }}
-              onClick={() => {
+              onClick={unlessSecondTap(() => {
                 close()
                 item.run()
-              }}
+              })}
             >
               {item.title}
             </button>
@@ -85,7 +103,7 @@ export function Menu(props: { at: PositionedMenu; close: () => void }): JSX.Elem
   )
 }
 
-function Backdrop(props: { close: () => void }): JSX.Element {
+function Backdrop(props: { close: () => void; onTap: (event: MouseEvent) => void }): JSX.Element {
   const onPointerDown = (event: PointerEvent): void => {
     // A tap closes the menu with its click, which would otherwise hit whatever lies below the backdrop.
     if (event.pointerType !== 'mouse') return
@@ -96,7 +114,7 @@ function Backdrop(props: { close: () => void }): JSX.Element {
     <div
       class="menu-backdrop"
       onPointerDown={onPointerDown}
-      on:click={() => props.close()}
+      on:click={(event) => props.onTap(event)}
       onContextMenu={(event) => event.preventDefault()}
     />
   )

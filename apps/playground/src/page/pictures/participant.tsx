@@ -18,7 +18,7 @@ export function Participant(props: {
     if (kind === 'node') model.select({ kind, id })
     const { left, bottom } = event.currentTarget.getBoundingClientRect()
     void loadMenu(model, view, { kind, id }).then((offer) =>
-      setMenu(offer && { ...offer, x: left, y: bottom }),
+      setMenu(offer && { ...offer, x: left, y: bottom, openedBy: event }),
     )
   }
   return (

@@ -86,7 +86,9 @@ function SmallNode(props: { member: Member }): JSX.Element {
     const target = { kind: 'node', id: props.member.id } as const
     model.select(target)
     const { left: x, bottom: y } = event.currentTarget.getBoundingClientRect()
-    void loadMenu(model, view, target).then((offer) => setMenu(offer && { ...offer, x, y }))
+    void loadMenu(model, view, target).then((offer) =>
+      setMenu(offer && { ...offer, x, y, openedBy: event }),
+    )
   }
   const description = (): string =>
     nodeLabelOf(props.member) + (props.member.isCutOff ? ` · ${texts.pictures.cutOff}` : '')
