@@ -8,7 +8,8 @@ import { withStore } from './store-cluster.ts'
 const sources = 'apps/cli/src/raft/snapshot'
 
 interface Saving {
-  saveBackup(store: TryStoreClient, cluster: string, path: string): Promise<void>
+  /** Before 9ad3d357, it took only the name. Those releases are recorded already. */
+  saveBackup(store: TryStoreClient, cluster: { name: string }, path: string): Promise<void>
 }
 
 interface Restoring {
@@ -27,7 +28,7 @@ export const backup: Format = {
     await withStore(version, directory, { n1: {} }, async (cluster) => {
       await fillStore(cluster)
       const store = new StoreClient(cluster.port, { nodes: ['n1'] }).try
-      await saving.saveBackup(store, 'c', join(directory, 'backup'))
+      await saving.saveBackup(store, { name: 'c' }, join(directory, 'backup'))
     })
     await rm(join(directory, 'n1'), { recursive: true })
   },
