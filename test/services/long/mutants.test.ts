@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { outputOf } from './outside-project.ts'
+import { outputOf } from '../outside-project.ts'
 
 const mutants = (...args: string[]) =>
-  outputOf(join(import.meta.dirname, '../..'), process.execPath, ['test/mutants.ts', ...args])
+  outputOf(join(import.meta.dirname, '../../..'), process.execPath, ['test/mutants.ts', ...args])
 
 test('the tests in a suite kill the mutants of their file, and no other tests run', async () => {
   const output = await mutants('packages/process/src/assert.ts')
