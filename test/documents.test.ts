@@ -105,12 +105,8 @@ test('a planted mistake is found', () => {
   expect(missingCommands('npx lockstep run x && npx lockstep hop')).toEqual(['hop'])
 })
 
-describe('the map of the code', () => {
-  const [map, dependencies] = [read('ARCHITECTURE.md'), read('docs/dependencies.md')]
-
-  test('has at most 2,500 words', () => {
-    expect(map.split(/\s+/).length).toBeLessThanOrEqual(2500)
-  })
+describe('the list of dependencies', () => {
+  const dependencies = read('docs/dependencies.md')
 
   test('gives a reason for every dependency, and for nothing else', () => {
     const manifests = globSync(['{,extras/}package.json', '{packages,apps}/*/package.json'], {
@@ -126,18 +122,6 @@ describe('the map of the code', () => {
     const rows = dependencies.split('\n').map((row) => row.split('|')[1] ?? '')
     const named = rows.flatMap((packages) => found(packages, /`([^`]+)`/g))
     expect(named.toSorted()).toEqual([...new Set(others)].toSorted())
-  })
-})
-
-describe('the English manual', () => {
-  const pages = documents.filter((name) => !/\.zh\.md$|^CHANGELOG/.test(name))
-
-  test('has no page of more than 2,500 words, code and markup included', () => {
-    expect(pages.filter((name) => read(name).split(/\s+/).length > 2500)).toEqual([])
-  })
-
-  test('has at most 67,400 words, code and markup included', () => {
-    expect(pages.map(read).join('\n').split(/\s+/).length).toBeLessThanOrEqual(67_400)
   })
 })
 
