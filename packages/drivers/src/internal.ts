@@ -23,3 +23,4 @@ export { isClientProxy, unwrappedDriver, markAsProxyOf } from './sql/client-prox
 export { codeOf } from './sql/sql-code.ts'
 export { tableRisks } from './sql/table-risks.ts'
 export { haveDifferentClients } from './sql/common-driver.ts'
+export { answeringIsFirst, isFirstStatement } from './sql/first-statement.ts'

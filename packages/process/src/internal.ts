@@ -3,7 +3,7 @@ export { onAbort } from './async/abort-listeners.ts'
 export { errorKinds } from './async/errors.ts'
 export { KeyedSemaphore } from './async/keyed-semaphore.ts'
 export { isOneEditApart } from './async/misspelling.ts'
-export { warn } from './async/observer.ts'
+export { warn, warnOnce } from './async/observer.ts'
 export {
   type AmbientTransaction,
   type AsyncVariable,

@@ -7,6 +7,14 @@
  *
  * So the fence is read twice, from the snapshot and with a lock, and both reads must agree. The token alone would
  * not show step 2 if A had passed before. Therefore a second row counts the passes.
+ *
+ * If the transaction has no snapshot yet, the plain read fixes one, and so changes what its later statements see:
+ *
+ * 1. B passes a fence, and then waits for a row with `for update`.
+ * 2. A, which has that row under another lock, inserts a coupon and commits.
+ * 3. B counts the coupons, and misses that of A.
+ *
+ * So a fence that comes first makes no plain read.
  */
 import type { SqlRunner } from '@lockstep/drivers'
 import { platform } from '@lockstep/process/internal'
@@ -31,23 +39,36 @@ export async function lockInMysql(
   await database.query(`${insert} token`, [name, String(token), counterPrefix + name, '0'])
 }
 
+async function lockedValueOf(database: SqlRunner, key: string): Promise<string> {
+  return String((await database.query(`${select} for update`, [key])).rows[0]?.['token'])
+}
+
+/** Reads a fence that the transaction has locked. This neither records the token nor fixes a snapshot. */
+export async function peekInMysql(
+  database: SqlRunner,
+  resource: string,
+  token: number,
+): Promise<FenceState> {
+  const stored = Number(await lockedValueOf(database, hexOf(resource)))
+  return { type: 'locked', highest: Math.max(stored, token) }
+}
+
 /** Records the token at a fence that the transaction has locked. */
 export async function passInMysql(
   database: SqlRunner,
   resource: string,
   token: number,
+  mayHaveSnapshot = true,
 ): Promise<FenceState> {
   const name = hexOf(resource)
   const counter = counterPrefix + name
-  const lockedValueOf = async (key: string): Promise<string> =>
-    String((await database.query(`${select} for update`, [key])).rows[0]?.['token'])
   const snapshot = `select (${select}) as token, (${select}) as passes`
-  const [seen] = (await database.query(snapshot, [name, counter])).rows
-  const before = await lockedValueOf(name)
-  const passes = await lockedValueOf(counter)
+  const [seen] = mayHaveSnapshot ? (await database.query(snapshot, [name, counter])).rows : []
+  const before = await lockedValueOf(database, name)
+  const passes = await lockedValueOf(database, counter)
   const isLost = Number(before) > token
   // A refusal is not counted, so that a second attempt in this transaction is refused too.
-  if (seen?.['token'] !== before || seen['passes'] !== passes)
+  if (mayHaveSnapshot && (seen?.['token'] !== before || seen['passes'] !== passes))
     return { type: 'old-snapshot', isLost }
   const highest = isLost ? before : String(token)
   await database.query(`${insert} values(token)`, [
@@ -57,6 +78,13 @@ export async function passInMysql(
     `${BigInt(passes) + 1n}`,
   ])
   return { type: 'locked', highest: Number(highest) }
+}
+
+export async function removeInMysql(database: SqlRunner, resource: string): Promise<void> {
+  for (const prefix of ['', counterPrefix])
+    await database.query('delete from lock_fences where resource = unhex(?)', [
+      prefix + hexOf(resource),
+    ])
 }
 
 /** Hexadecimal digits depend neither on the client's escaping nor on the connection's character set. */

@@ -64,7 +64,7 @@ function runnerOf(connection: SqlClient | TransactionSession): SqlRunner | undef
 }
 
 const needsTransaction =
-  'passSqlFence needs a transaction that is still open, and the connection of this transaction'
+  'a fence needs a transaction that is still open, and the connection of this transaction'
 
 async function withinSavepoint<Result>(
   database: SqlRunner,

@@ -104,6 +104,18 @@ for (const kind of ['postgres', 'mariadb'] as const) {
       await one.database.query('commit')
     })
 
+    test('a fence that comes first hides nothing that is committed after it', async () => {
+      await one.database.query('create table coupon (buyer int)')
+      for (const [before, target] of [one.database, one.session].entries()) {
+        await one.database.query('begin')
+        await passSqlFence(target, { resource: 'first', token: 1 })
+        await other.database.query('insert into coupon values (1)')
+        const { rows } = await one.database.query('select * from coupon')
+        await one.database.query('commit')
+        expect(rows).toHaveLength(before + 1)
+      }
+    })
+
     test('a stale token does not hide an old snapshot', async () => {
       await beginWithSnapshot(one)
       await commitWith('stale and old', 2)

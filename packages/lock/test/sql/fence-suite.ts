@@ -1,6 +1,6 @@
 import type { SqlStatements } from '@lockstep/drivers'
 import { beforeAll, expect, test } from 'vitest'
-import { createSqlFence, passSqlFence } from '../../src/sql/sql-fence.ts'
+import { createSqlFence, passSqlFence, removeSqlFence } from '../../src/sql/sql-fence.ts'
 
 /** What a fence promises in every database. */
 export function fencesHold(database: () => SqlStatements): void {
@@ -26,6 +26,17 @@ export function fencesHold(database: () => SqlStatements): void {
     await pass('orders', first + 1)
     await expect(pass('orders', first)).rejects.toMatchObject({ name: 'LockError', code: 'lost' })
     await pass('orders', first + 1)
+  })
+
+  test('a removed fence leaves no row, and the others stay', async () => {
+    const rows = async () => (await database().query('select token from lock_fences')).rows
+    await pass('订单 1', 7)
+    const before = await rows()
+    await pass('订单 12', 7)
+    await database().query('begin')
+    await removeSqlFence(database(), '订单 12')
+    await database().query('commit')
+    expect(await rows()).toEqual(before)
   })
 
   test('each name has a fence of its own, however odd it is', async () => {

@@ -225,6 +225,27 @@ describe.skipIf(!hasServer('mariadb'))('the fence in MariaDB or MySQL', () => {
     await expect(selling).rejects.toMatchObject({ name: 'LockError', kind: 'conflict' })
   })
 
+  test('a fence that comes first fixes no snapshot, by any way to the transaction', async () => {
+    const pool = await create('first')
+    await createSqlFence(pool)
+    await pool.query('create table coupon (buyer int)')
+    const ormPool = mysqlOrmPool(pool, 'db')
+    const sql = templateOn(ormPool)
+    const coupons = new Namespace('coupons').select('all', 'select * from coupon')
+    const seenAfter = async (target: Target) => {
+      await passSqlFence(target, { resource: 'tea', token: 1 })
+      await pool.query('insert into coupon values (1)')
+      return (await sql.selectList(coupons, undefined)).length
+    }
+    await using coordinator = await open(new MysqlResource(pool))
+    expect([
+      await sql.transactions.run(() => seenAfter(sql)),
+      await coordinator.run(() => seenAfter(sql)),
+      await coordinator.run(() => seenAfter(ormPool)),
+      await coordinator.run(async (one) => seenAfter(await one.on('db'))),
+    ]).toMatchObject([1, { value: 2 }, { value: 3 }, { value: 4 }])
+  })
+
   test('a stale holder has the global lock of the fence in AT', async () => {
     const pool = await create('stale')
     await createSqlFence(pool)

@@ -1,5 +1,5 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
-import { notePrepared, sqlOf, withQueryForms } from '@lockstep/drivers/internal'
+import { answeringIsFirst, notePrepared, sqlOf, withQueryForms } from '@lockstep/drivers/internal'
 import type { LocalUse } from '../port.ts'
 import type { StatementGuard } from '../statement-guard.ts'
 import type { EarlyEndCheck } from './early-end-check.ts'
@@ -49,7 +49,9 @@ export function guardedSession<Connection extends MysqlConnection>(
     earlyEndCheck,
   }: Pick<LocalUse, 'heard'> & { readonly earlyEndCheck?: EarlyEndCheck | undefined } = {},
 ): MysqlSession<Connection> {
-  return mysqlSession<Connection>((method, sql, values) => {
+  const answering = answeringIsFirst()
+  return mysqlSession<Connection>((method, given, values) => {
+    const sql = answering(sqlOf([given]), given)
     onStatement?.(sqlOf([sql]))
     return guard.run(async () => {
       await earlyEndCheck?.beforeStatement(sqlOf([sql]))
