@@ -1,4 +1,2 @@
-import type { Resource } from './resource.ts'
-
-/** The driver of each resource on a database server, so that the ORM pool can detect a mismatch. */
-export const resourceDrivers: WeakMap<Resource, object> = new WeakMap()
+/** The driver of each resource on a database server, and of each `SqlFences`. By it, others recognize their own pool. */
+export const resourceDrivers: WeakMap<object, object> = new WeakMap()

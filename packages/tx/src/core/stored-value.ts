@@ -1,4 +1,5 @@
 import { messageOf } from '@lockstep/process/async'
+import { warnOnce } from '@lockstep/process/internal'
 import * as v from 'valibot'
 import { TxError } from './tx-error.ts'
 
@@ -52,7 +53,13 @@ function lostIn(value: unknown): string | undefined {
   if (prototype === null || Object.getPrototypeOf(prototype) === null) return undefined
   // An instance without enumerable properties, such as a Map, has state that JSON would lose.
   const isHidden = ArrayBuffer.isView(value) || Object.keys(value).length === 0
-  return isHidden ? `an instance of ${value.constructor.name}` : undefined
+  const instance = `an instance of ${value.constructor.name}`
+  if (isHidden) return instance
+  if (Object.values(Object.getOwnPropertyDescriptors(prototype)).some((one) => 'get' in one))
+    warnOnce(
+      `${instance} is stored or sent as JSON, which leaves out its getters: use a plain object`,
+    )
+  return undefined
 }
 
 /**

@@ -20,6 +20,7 @@ import { insertsOf } from './literal-inserts.ts'
 import { messageOf, type OutgoingMessage, type Publish, rowOf, type Send } from './message.ts'
 import { runRelay, type RelayOptions, defaultPublishTimeoutMs } from './relay.ts'
 import { transactionWithMessages, storeMessage } from './sending.ts'
+import { warnIfUndecided } from './undecided-send.ts'
 
 /** A message that a relay has given up on. */
 export interface DeadLetter extends OutgoingMessage {
@@ -72,7 +73,14 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
     execute: (sql: string) => PromiseLike<unknown>,
     message: OutgoingMessage,
   ): Promise<void> {
+    warnIfUndecided()
     for (const sql of insertsOf(this.#database, message)) await execute(sql)
+  }
+
+  /** A copy of a message that `sendBy` will take. @throws {TxError} `invalid-option`. @internal */
+  checked(message: OutgoingMessage): OutgoingMessage {
+    insertsOf(this.#database, message)
+    return messageOf({ ...rowOf(this.#database.dialect, message) })
   }
 
   /**
@@ -83,7 +91,7 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
    */
   resource(fences: Fences<Session>): Resource<{ readonly send: Send }> {
     const send = {
-      try: async (_: Session, message: OutgoingMessage) => void insertsOf(this.#database, message),
+      try: async (_: Session, message: OutgoingMessage) => void this.checked(message),
       confirm: (session: Session, message: OutgoingMessage) =>
         this.sendBy(
           (sql) => (session as { query(sql: string): Promise<unknown> }).query(sql),

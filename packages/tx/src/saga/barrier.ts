@@ -4,9 +4,13 @@ import { asStored } from '../core/stored-value.ts'
 import type { Fences } from '../tcc/fence.ts'
 import { isSagaKey } from '../tcc/saga-keys.ts'
 import { TxError } from '../core/tx-error.ts'
+import { inBarrierScope } from './barrier-scope.ts'
 
 /** The database timeout of a step or its compensation. */
 const timeoutMs: Milliseconds = 60_000
+
+/** The action in the fence of a step that has failed after a transaction within it had committed. */
+const committedApart = 'committed-apart'
 
 /** Options of one step. */
 export interface BarrierOptions {
@@ -18,7 +22,8 @@ export interface BarrierOptions {
  * Lets the steps of sagas change a business database exactly once, despite duplicate or late requests. A
  * fence record of each step commits together with the business data.
  *
- * A barrier needs no coordinator. A service can call `run` with the idempotency key of each request.
+ * A barrier needs no coordinator. A service can call `run` with the idempotency key of each request, if the
+ * work writes only by its session. A transactional method of the starter needs `idempotent` instead.
  */
 export class Barrier<Session> {
   readonly #fences: Fences<Session>
@@ -41,7 +46,32 @@ export class Barrier<Session> {
       return Promise.reject(
         new TxError('invalid-option', 'sagaKey must be the key that the step was given'),
       )
+    return inBarrierScope(this.#fences, timeoutMs, (scope) =>
+      this.#run(key, work, sagaKey).catch(async (error: unknown) => {
+        if (scope.hasCommittedApart) await this.#refuseRetries(key)
+        throw error
+      }),
+    )
+  }
+
+  #refuseRetries(key: string): Promise<void> {
+    const call = { action: committedApart, input: null, result: null }
+    return this.#fences.change(key, timeoutMs, async (_, { state }) => ({
+      value: undefined,
+      ...(state === 'trying' && { fence: { state: 'cancelled', calls: [call] } }),
+    }))
+  }
+
+  #run<Result>(
+    key: string,
+    work: (session: Session) => Promise<Result>,
+    sagaKey: string | undefined,
+  ): Promise<Result> {
     return this.#fences.change(key, timeoutMs, async (session, { state, calls }) => {
+      if (calls[0]?.action === committedApart) {
+        const text = `${key} has failed after a transactional method within it had committed, and a retry would repeat that. Mark the method as idempotent instead`
+        throw new TxError('invalid-option', text)
+      }
       if (state === 'cancelled')
         throw new TxError('suspended', `${key} was compensated before it arrived (suspension)`)
       const [done] = calls
@@ -60,11 +90,13 @@ export class Barrier<Session> {
     key: string,
     work: (session: Session, result: never) => Promise<unknown>,
   ): Promise<void> {
-    await this.#fences.change(key, timeoutMs, async (session, { state, calls }) => {
-      if (state === 'cancelled') return { value: undefined }
-      for (const { result } of calls)
-        await blockingGlobalAccess('a Barrier', () => work(session, result as never))
-      return { value: undefined, fence: { state: 'cancelled', calls } }
-    })
+    await inBarrierScope(this.#fences, timeoutMs, () =>
+      this.#fences.change(key, timeoutMs, async (session, { state, calls }) => {
+        if (state === 'cancelled') return { value: undefined }
+        for (const { result } of calls)
+          await blockingGlobalAccess('a Barrier', () => work(session, result as never))
+        return { value: undefined, fence: { state: 'cancelled', calls } }
+      }),
+    )
   }
 }

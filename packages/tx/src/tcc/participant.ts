@@ -10,6 +10,7 @@
  */
 import type { AbortSignal, Milliseconds } from '@lockstep/process'
 import { withoutTransactions } from '@lockstep/process/internal'
+import { asGiven } from '../core/as-given.ts'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import { asStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
@@ -59,7 +60,7 @@ export class TccParticipant<Session> {
     signal?: AbortSignal,
   ): Promise<unknown> {
     const action = this.#action(request.action)
-    const input = asStored(request.input)
+    const given = asStored(request.input)
     return await this.#fences.change(branch, timeoutMs, async (session, fence) => {
       const handling = this.#rules.onTry(fence, request.number)
       if (handling === 'refuse') {
@@ -67,7 +68,9 @@ export class TccParticipant<Session> {
         throw new TxError('suspended', text)
       }
       if (handling === 'repeat') return { value: fence.calls[request.number - 1]?.result }
-      const result = asStored(await action.try(session, input as never, signal))
+      const own = asStored(given)
+      const result = asStored(await action.try(session, own as never, signal))
+      const input = asGiven(request.action, given, own)
       const calls = [...fence.calls, { action: request.action, input, result }]
       checkLength(calls)
       return { value: result, fence: { state: fence.state, calls } }

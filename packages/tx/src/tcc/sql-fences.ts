@@ -4,6 +4,7 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import * as v from 'valibot'
 import { checkTxOptions } from '../core/options.ts'
+import { resourceDrivers } from '../core/resource-drivers.ts'
 import { asciiJson } from '../core/stored-value.ts'
 import { ownTransaction, retryingConflicts } from '../local/conflict-retry.ts'
 import {
@@ -56,6 +57,7 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
 
   constructor(database: SqlDatabase<Session> | Client) {
     this.#database = transactionsOf<Session>(database)
+    if (this.#database.builtOn !== undefined) resourceDrivers.set(this, this.#database.builtOn)
   }
 
   /** Creates the table if it does not exist. Call this before the first transaction. */

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
+import { warnings } from '../../../../test/warnings.ts'
 import { Saga } from '../../src/saga/definition.ts'
 import { SagaLog } from '../../src/saga/saga-log.ts'
 import { Sagas, type SagasOptions } from '../../src/saga/sagas.ts'
@@ -71,6 +72,19 @@ const leftIn = (where: Places): number[] => places.map((name) => where[name].sto
 const refuse = (): never => {
   throw new Error('fully booked')
 }
+
+test('a compensation gets the input that its step has consumed', async () => {
+  warnings()
+  const refunded: number[] = []
+  const saga = Saga.named<number[]>('payments')
+    .step('debit', {
+      run: async ({ input }) => input.splice(0).length,
+      undo: async ({ input }) => refunded.push(...input),
+    })
+    .step('ship', { run: refuse })
+  await expect(opened([saga]).run(saga, [1, 2])).rejects.toMatchObject({ code: 'rolled-back' })
+  expect(refunded).toEqual([1, 2])
+})
 
 test('steps get the results of those before them, and the caller gets all', async () => {
   const sum = Saga.named<number>('sum')

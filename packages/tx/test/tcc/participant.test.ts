@@ -1,6 +1,7 @@
 import { test as property } from '@fast-check/vitest'
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { warnings } from '../../../../test/warnings.ts'
 import { TccParticipant } from '../../src/tcc/participant.ts'
 import { MemoryFences, stockActions } from './memory-fences.ts'
 
@@ -52,6 +53,21 @@ test('what one part may store has a limit', async () => {
   const { participant } = opened()
   const huge = { ...sell(1), input: { count: 1, note: 'x'.repeat(2 ** 20) } }
   await expect(participant.try('t', huge, 100)).rejects.toMatchObject({ code: 'invalid-option' })
+})
+
+test('a cancel gets what its try has consumed, and what it has filled in', async () => {
+  const warned = warnings()
+  const cancelled: unknown[] = []
+  const note = async (_: unknown, input: unknown) => cancelled.push(input)
+  const pay = async (_: unknown, input: { amounts: number[] }) =>
+    void Object.assign(input, { id: input.amounts.pop() })
+  const participant = new TccParticipant(new MemoryFences(), {
+    pay: { try: pay, confirm: note, cancel: note },
+  })
+  await participant.try('t', { number: 1, action: 'pay', input: { amounts: [1, 2] } }, 100)
+  await participant.cancel('t')
+  expect(cancelled).toEqual([{ amounts: [1, 2], id: 2 }])
+  expect(warned).toHaveLength(1)
 })
 
 const request = fc.constantFrom('try 1', 'try 2', 'confirm', 'cancel')

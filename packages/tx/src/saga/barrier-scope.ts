@@ -1,0 +1,47 @@
+/** Lets transactions that begin within the work of a `Barrier` find it, and find a connection. */
+import { type SqlClient, sqlDriver } from '@lockstep/drivers'
+import type { Milliseconds } from '@lockstep/process'
+import { Semaphore } from '@lockstep/process/async'
+import { asyncLocalStorage, type AsyncVariable } from '@lockstep/process/internal'
+import { resourceDrivers } from '../core/resource-drivers.ts'
+import { withBranchDeadline } from '../local/connection.ts'
+
+/** One call of `Barrier.run`. */
+export interface BarrierScope {
+  /** Whether its work has committed changes in a transaction of their own, which a retry would repeat. */
+  hasCommittedApart: boolean
+}
+
+/** Created only on demand, because in Node 20 it slows down every promise of the process. */
+let scopes: AsyncVariable<BarrierScope> | undefined
+const slotsByDriver = new WeakMap<object, Semaphore>()
+
+/**
+ * From now on, barriers take at most half of this pool. Otherwise they could hold all connections, while the work of
+ * each waits for a second one.
+ */
+export function shareWithBarriers(pool: SqlClient): void {
+  const Storage = asyncLocalStorage()
+  scopes ??= Storage && new Storage()
+  const driver = sqlDriver(pool)
+  if (driver.connectionsMax !== undefined && !slotsByDriver.has(driver))
+    slotsByDriver.set(driver, new Semaphore(Math.max(1, Math.floor(driver.connectionsMax / 2))))
+}
+
+/** The barrier whose work the calling code belongs to. */
+export function enclosingBarrier(): BarrierScope | undefined {
+  return scopes?.getStore()
+}
+
+export async function inBarrierScope<Value>(
+  fences: object,
+  timeoutMs: Milliseconds,
+  work: (scope: BarrierScope) => Promise<Value>,
+): Promise<Value> {
+  const scope = { hasCommittedApart: false }
+  const run = (): Promise<Value> => scopes?.run(scope, () => work(scope)) ?? work(scope)
+  const slots = slotsByDriver.get(Object(resourceDrivers.get(fences)))
+  if (slots === undefined || enclosingBarrier() !== undefined) return await run()
+  const release = await withBranchDeadline({ timeoutMs }, (deadline) => slots.acquire(deadline))
+  return await run().finally(release)
+}
