@@ -2,9 +2,12 @@
 import { type AnnotatedMethod, Annotation, type MethodCall } from '@lockstep/framework/aop'
 import type { SqlSessionTemplate } from '@lockstep/framework/sql-session'
 import { LockError, passSqlFence } from '@lockstep/lock'
+import { assert } from '@lockstep/process'
 import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
 import { type Fences, type Mode, type Resource, SagaResource, TccResource } from '@lockstep/tx'
+import { markAsTry } from '@lockstep/tx/internal'
 import type { Following } from '@lockstep/tx/orm'
+import { copyFor, inProcessArgument, passedOn, storedArgument } from './action-values.ts'
 import { asyncVariable } from './async-variable.ts'
 import {
   currentAction,
@@ -13,6 +16,8 @@ import {
   type FencingToken,
 } from './current-transaction.ts'
 import { databaseResource } from './dialects.ts'
+import { note } from './service-transactions.ts'
+import { copyOf, type StoredCopy, valueOf } from './stored-copy.ts'
 
 /** The other methods of an action, by their names in the same bean. Each gets the action's arguments. */
 export interface ActionAttributes {
@@ -31,7 +36,8 @@ export interface ActionAttributes {
  * `twoPhaseAction.on(Stock, 'take', { cancel: 'giveBack' })`. In XA, AT and local transactions it is a plain
  * transactional method, so one method serves all modes.
  *
- * The bean must be an eager singleton. Arguments and results are stored as JSON, and a `Date` comes back as a string.
+ * The bean must be an eager singleton. The later phases get copies of the arguments as they were given, and of the
+ * result. Those keep dates, bigints, maps, sets, bytes and the values of getters, but neither classes nor methods.
  */
 export const twoPhaseAction: Annotation<ActionAttributes> = new Annotation('twoPhaseAction')
 
@@ -40,7 +46,7 @@ export function hasActions(modes: readonly Mode[]): boolean {
   return modes.includes('tcc') || modes.includes('saga')
 }
 
-const results = asyncVariable<Boxed>()
+const results = asyncVariable<{ readonly value: unknown }>()
 
 /** In an action's `confirm`, `cancel` or `undo`: what the action has returned, such as a generated key. */
 export function actionResult(): unknown {
@@ -49,14 +55,10 @@ export function actionResult(): unknown {
   throw new InvalidOptionError("only an action's confirm, cancel or undo has an actionResult")
 }
 
-/** JSON would turn a bare `undefined` into `null`, for which no default parameter applies. */
-interface Boxed {
-  readonly value?: unknown
-}
-
 /** The input of a try, as the table `lockstep_fence` stores it. */
 interface StoredTry {
-  readonly parameters: readonly Boxed[]
+  /** Only 0.3.0 has stored them here. */
+  readonly parameters?: readonly StoredCopy[]
   readonly tokens: readonly FencingToken[]
   /** Finds the running method in the process of the try. It means nothing afterwards. */
   readonly call: number
@@ -66,8 +68,8 @@ interface StoredTry {
 interface Done {
   readonly name: string
   /** Without them, those of the try. */
-  readonly parameters?: readonly Boxed[]
-  readonly result: Boxed
+  readonly parameters?: readonly StoredCopy[]
+  readonly result: StoredCopy
 }
 
 type Action = Omit<AnnotatedMethod<ActionAttributes>, 'method'>
@@ -77,24 +79,26 @@ type Phase = 'confirm' | 'cancel' | 'undo'
 export class Actions {
   readonly #pool: Following
   readonly #sql: SqlSessionTemplate
+  readonly #modes: readonly Mode[]
   readonly #byName = new Map<string, Action>()
-  readonly #trying = new Map<number, (stored: StoredTry) => Promise<readonly Done[]>>()
-  /** The actions that each running try has called. */
+  readonly #trying = new Map<number, () => Promise<readonly Done[]>>()
+  /** The actions that each running try has completed. */
   readonly #called = new WeakMap<object, Done[]>()
   #calls = 0
   #stopWaiting: () => void = () => undefined
   /** Recovery begins with the coordinator, before the beans exist. */
   readonly #registered = new Promise<void>((resolve) => (this.#stopWaiting = resolve))
 
-  constructor(pool: Following, sql: SqlSessionTemplate) {
+  constructor(pool: Following, sql: SqlSessionTemplate, modes: readonly Mode[]) {
+    this.#modes = modes
     this.#pool = pool
     this.#sql = sql
   }
 
   /** @throws {InvalidOptionError} */
-  register(methods: readonly AnnotatedMethod<ActionAttributes>[], modes: readonly Mode[]): void {
+  register(methods: readonly AnnotatedMethod<ActionAttributes>[]): void {
     for (const { bean, method, value } of methods) {
-      checkAction(bean, method, value, modes)
+      checkAction(bean, method, value, this.#modes)
       const { name = method } = value
       if (this.#byName.has(name))
         throw new InvalidOptionError(`two actions are called '${name}': give one of them a name`)
@@ -140,51 +144,71 @@ export class Actions {
     const { name = method, confirm } = attributes
     const outer = currentAction()
     const mode = (global ?? outer?.global)?.mode ?? 'xa'
-    const run = async (given: readonly unknown[]): Promise<Done> => {
-      const result = { value: await proceed(...given) }
-      if (confirm !== undefined && mode !== 'tcc') await invoke(target, confirm, given, result)
-      return { name, result }
+    if (!hasActions([mode])) {
+      if (confirm === undefined) return await proceed()
+      const given = parameters.map((one) =>
+        hasActions(this.#modes) ? inProcessArgument(name, one) : passedOn(one),
+      )
+      const result = await proceed()
+      await invoke(
+        target,
+        confirm,
+        given.map((one) => one.forLaterPhases()),
+        result,
+      )
+      return result
     }
-    if (!hasActions([mode])) return (await run(parameters)).result.value
     if (!this.#byName.has(name)) {
       const text = `the action '${name}' could not be cancelled after a restart. Make its bean an eager singleton, and call it once the context has started`
       throw new InvalidOptionError(text)
     }
-    const boxed = parameters.map((value) => ({ value }))
-    if (global !== undefined) return await this.#begin(global, { parameters: boxed, tokens }, run)
-    const done = await run(parameters)
-    this.#called.get(Object(outer))?.push({ ...done, parameters: boxed })
-    return done.result.value
+    const run = async (): Promise<unknown> => {
+      const given = parameters.map((one) => storedArgument(name, one))
+      const result = await proceed(...given.map(({ forTry }) => forTry))
+      const later = given.map((one) => one.forLaterPhases())
+      const copies = later.map((one) => copyOf(one).copy)
+      const done = { name, parameters: copies, result: copyFor(name, result).copy }
+      if (confirm !== undefined && mode === 'saga') await invoke(target, confirm, later, result)
+      this.#called.get(Object(currentAction()))?.push(done)
+      return result
+    }
+    return await (global === undefined ? run() : this.#begin(global, tokens, run))
   }
 
   async #begin(
     global: CurrentGlobal,
-    input: Omit<StoredTry, 'call'>,
-    run: (parameters: readonly unknown[]) => Promise<Done>,
+    tokens: readonly FencingToken[],
+    run: () => Promise<unknown>,
   ): Promise<unknown> {
+    note('mayHaveWritten')
     const call = ++this.#calls
-    this.#trying.set(call, async ({ parameters, tokens }) => {
+    let result: unknown
+    this.#trying.set(call, async () => {
       const action = { global, tokens }
       const called: Done[] = []
       enterAction(action)
+      markAsTry()
       this.#called.set(action, called)
-      const own = await run(parameters.map(({ value }) => value))
-      return [...called, own]
+      result = await run()
+      return called
     })
     try {
       const session = (await global.on(databaseResource)) as {
-        method(stored: StoredTry): Promise<readonly Done[]>
+        method(stored: StoredTry): Promise<unknown>
       }
-      return (await session.method({ ...input, call })).at(-1)?.result.value
+      await session.method({ tokens, call })
+      return result
     } finally {
       this.#trying.delete(call)
     }
   }
 
-  #try(session: object, stored: StoredTry): Promise<readonly Done[]> {
+  #try(session: object, { tokens, call }: StoredTry): Promise<readonly Done[]> {
+    const attempt = this.#trying.get(call)
+    assert(attempt !== undefined, 'a try runs only while its method waits for it')
     return this.#pool.inSession(session, async () => {
-      if (stored.tokens.length > 0) await passSqlFence(this.#sql, stored.tokens)
-      return (await this.#trying.get(stored.call)?.(stored)) ?? []
+      if (tokens.length > 0) await passSqlFence(this.#sql, tokens)
+      return await attempt()
     })
   }
 
@@ -198,8 +222,10 @@ export class Actions {
     const steps = (phase === 'confirm' ? done : done.toReversed()).flatMap((one) => {
       const { bean, value } = this.#actionOf(one.name)
       const method = value[phase] ?? (phase === 'undo' ? value.cancel : undefined)
-      const parameters = (one.parameters ?? stored.parameters).map((boxed) => boxed.value)
-      return method === undefined ? [] : [() => invoke(bean, method, parameters, one.result)]
+      const parameters = (one.parameters ?? stored.parameters ?? []).map(valueOf)
+      return method === undefined
+        ? []
+        : [() => invoke(bean, method, parameters, valueOf(one.result))]
     })
     if (steps.length === 0) return
     const { tokens } = stored
@@ -223,9 +249,9 @@ function invoke(
   bean: object,
   method: string,
   parameters: readonly unknown[],
-  result: Boxed,
+  result: unknown,
 ): unknown {
-  return results.run(result, () =>
+  return results.run({ value: result }, () =>
     Reflect.apply(Reflect.get(bean, method) as () => unknown, bean, parameters),
   )
 }

@@ -41,7 +41,12 @@ export function asGlobal(transaction: unknown): CurrentGlobal | undefined {
   return 'mode' in Object(transaction) ? (transaction as CurrentGlobal) : undefined
 }
 
+/** The global transaction of the calling code, also within a try. */
+export function currentGlobal(): CurrentGlobal | undefined {
+  return asGlobal(ambient()) ?? currentAction()?.global
+}
+
 /** The id of the caller's global transaction, for its log lines, like Seata's `RootContext.getXID()`. */
 export function currentTransactionId(): string | undefined {
-  return (asGlobal(ambient()) ?? currentAction()?.global)?.id
+  return currentGlobal()?.id
 }

@@ -12,45 +12,82 @@ import { webMvc } from '@lockstep/framework/mvc'
 import { SqlSessionFactory, SqlSessionTemplate } from '@lockstep/framework/sql-session'
 import { Transactions } from '@lockstep/framework/transactions'
 import { LeasedSnowflake, SqlWorkerLeases } from '@lockstep/idgen'
-import { checkOptions, InvalidOptionError } from '@lockstep/process/async'
+import type { Milliseconds } from '@lockstep/process'
+import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
 import { logObserver } from '@lockstep/process/observe'
-import { Coordinator, type Mode, type Resource, type Resources, SqlFences } from '@lockstep/tx'
+import {
+  Coordinator,
+  type Mode,
+  Outbox,
+  type RelayOptions,
+  type Resource,
+  type Resources,
+  SqlFences,
+} from '@lockstep/tx'
+import { shareWithBarriers } from '@lockstep/tx/internal'
+import type { Following } from '@lockstep/tx/orm'
 import { remoteService } from '@lockstep/tx/services'
 import { GlobalTransactionManager } from '@lockstep/tx/transaction-manager'
 import { Actions, hasActions } from './actions.ts'
 import { callerBeans } from './callers.ts'
+import { cleanupOf } from './cleanup.ts'
 import { databaseResource, dialectOf } from './dialects.ts'
-import { fenceCleanup } from './fence-cleanup.ts'
 import { guardedManager } from './guarded-manager.ts'
+import { IdempotentMethods, keyReservations, keysResource } from './idempotency.ts'
 import { JoinedOrLocal } from './joined-or-local.ts'
+import { KeyTable, keyTable } from './key-table.ts'
+import { Messages, messagesResource, relayOf, waitingMessages } from './messages.ts'
 import { MethodLocks } from './method-locks.ts'
 import { defaultModes, type DistributedServiceOptions, serviceRules } from './options.ts'
 import { RemoteServices } from './remote-services.ts'
 import { serviceAspect } from './service-aspect.ts'
-import { createTables } from './tables.ts'
+import { ServiceTemplate } from './service-template.ts'
+import { ServiceTransactions } from './service-transactions.ts'
+import { createTables, hasTccFences } from './tables.ts'
 
 /** Stands for the tables, which must exist before anything uses the database. */
 const Tables = new Token<object>('LockstepTables')
+
+/** By then no request of a branch is in flight any more, and clients have stopped retrying. */
+const dayMs: Milliseconds = 86_400_000
+
+/** What a service builds on its database. */
+interface Parts {
+  readonly pool: Following
+  readonly sql: SqlSessionTemplate
+  readonly actions: Actions
+  readonly fences: SqlFences<object>
+  readonly keys: KeyTable | undefined
+  readonly outbox: Outbox<object> | undefined
+}
 
 /**
  * The configuration of a service with one database. Import it into an `ApplicationContext`, and add your beans and a
  * `webServer`. When the context starts, it creates the tables and opens the coordinator.
  *
- * It brings `webMvc`, the aspect for `transactional`, `locked` and `twoPhaseAction`, and these beans: `Transactions`,
- * `SqlSessionTemplate` and `RemoteServices`; with their options also `Coordinator` and `LeasedSnowflake`. The
- * database and the locks stay open, unless the context `closes` them.
+ * It brings `webMvc`, the aspect for `transactional`, `locked`, `idempotent` and `twoPhaseAction`, and these beans: `Transactions`,
+ * `SqlSessionTemplate` and `RemoteServices`; with their options also `Coordinator`, `LeasedSnowflake`, `Messages` and
+ * `Outbox`. The database and the locks stay open, unless the context `closes` them.
  *
  * @throws {InvalidOptionError}
  */
 export function distributedService(given: DistributedServiceOptions): Configuration {
   checkOptions(given, serviceRules)
   const options = { ...given, observer: given.observer ?? logObserver() }
-  const { name, database, modes = defaultModes, services = {}, locks, ids, observer } = options
-  const pool = dialectOf(database).ormPool()
-  const sql = new SqlSessionTemplate(new SqlSessionFactory({ environment: name, dataSource: pool }))
-  const actions = new Actions(pool, sql)
-  const fences = new SqlFences<object>(database as never)
-  const resources = resourcesOf(options, actions, fences)
+  const {
+    name,
+    database,
+    modes = defaultModes,
+    services = {},
+    locks,
+    ids,
+    observer,
+    tracer,
+  } = options
+  const parts = partsOf(options)
+  const { pool, sql, actions, keys } = parts
+  const resources = resourcesOf(options, parts)
+  shareWithBarriers(database)
   const local = modes.includes('at')
     ? new Transactions(guardedManager(database, pool, sql))
     : sql.transactions
@@ -59,10 +96,15 @@ export function distributedService(given: DistributedServiceOptions): Configurat
       transactions,
       locks: new MethodLocks(locks, sql, transactions),
       actions,
-      modes,
+      keys: new IdempotentMethods(name, keys),
+      tracer,
     })
   const openIds = (): Promise<LeasedSnowflake> =>
-    LeasedSnowflake.open({ leases: new SqlWorkerLeases({ database }), observer })
+    LeasedSnowflake.open({
+      leases: new SqlWorkerLeases({ database }),
+      observer,
+      ...(tracer && { tracer }),
+    })
   return {
     imports: [
       webMvc,
@@ -80,19 +122,60 @@ export function distributedService(given: DistributedServiceOptions): Configurat
         (transactions) => new RemoteServices(transactions, Object.keys(services)),
       ),
       ...(ids === undefined ? [] : [beanMethod(LeasedSnowflake, [Tables], openIds)]),
-      ...(hasActions(modes)
-        ? [existing(Lifecycle, fenceCleanup(fences), { name: 'fenceCleanup' })]
-        : []),
+      ...outboxBeans(options, parts),
+      ...cleanupBeans(options, parts),
     ],
   }
 }
 
+function partsOf(options: DistributedServiceOptions): Parts {
+  const { name, database, modes = defaultModes, idempotency, outbox } = options
+  const pool = dialectOf(database).ormPool()
+  const sql = new ServiceTemplate(new SqlSessionFactory({ environment: name, dataSource: pool }))
+  return {
+    pool,
+    sql,
+    actions: new Actions(pool, sql, modes),
+    fences: new SqlFences<object>(database as never),
+    keys: idempotency && new KeyTable(database, sql),
+    outbox: outbox && new Outbox<object>(database as never),
+  }
+}
+
+function outboxBeans(
+  { outbox: given = {}, observer }: DistributedServiceOptions,
+  { outbox, sql }: Parts,
+): readonly BeanDefinition[] {
+  if (outbox === undefined) return []
+  const relay = relayOf(outbox, { ...(observer && { observer }), ...(given as RelayOptions) })
+  return [
+    beanMethod(Outbox, [Tables], () => outbox),
+    beanMethod(Messages, [Transactions], (transactions) => new Messages(outbox, sql, transactions)),
+    ...(Object.keys(given).length > 0 ? [existing(Lifecycle, relay, { name: 'outboxRelay' })] : []),
+  ]
+}
+
+function cleanupBeans(
+  options: DistributedServiceOptions,
+  { fences, keys }: Parts,
+): readonly BeanDefinition[] {
+  const { idempotency = {} } = options
+  checkOptions(idempotency, { keepMs: option.number({ min: 1_000, max: 2 ** 40 }) })
+  const { keepMs = dayMs } = idempotency
+  const ofFences = cleanupOf('lockstep_fence', () => fences.removeOlderThan(dayMs))
+  const ofKeys = keys && cleanupOf(keyTable, () => keys.removeOlderThan(keepMs))
+  return [
+    ...(hasTccFences(options) ? [existing(Lifecycle, ofFences, { name: 'fenceCleanup' })] : []),
+    ...(ofKeys ? [existing(Lifecycle, ofKeys, { name: 'keyCleanup' })] : []),
+  ]
+}
+
 /** The database always has its modes in its names, such as `db.xa`, so that adding a mode renames nothing. */
 function resourcesOf(
-  { database, modes = defaultModes, services = {}, traceContext }: DistributedServiceOptions,
-  actions: Actions,
-  fences: SqlFences<object>,
+  options: DistributedServiceOptions,
+  { pool, actions, fences, keys, outbox }: Parts,
 ): Resources {
+  const { database, modes = defaultModes, services = {}, traceContext } = options
   if (Object.hasOwn(services, databaseResource))
     throw new InvalidOptionError(`'${databaseResource}' names the database, so no service can`)
   const dialect = dialectOf(database)
@@ -108,6 +191,8 @@ function resourcesOf(
   )
   return {
     [databaseResource]: Object.fromEntries(modes.map((mode) => [mode, byMode[mode]()])),
+    ...(keys && hasActions(modes) && { [keysResource]: keyReservations(keys, pool, fences) }),
+    ...(outbox && hasTccFences(options) && { [messagesResource]: waitingMessages(outbox, fences) }),
     ...Object.fromEntries(remotes),
   }
 }
@@ -135,7 +220,7 @@ function transactionBeans(
     beanMethod(
       Transactions,
       [Coordinator],
-      (opened) => new Transactions(new GlobalTransactionManager(opened, { mode })),
+      (opened) => new ServiceTransactions(new GlobalTransactionManager(opened, { mode })),
     ),
   ]
 }

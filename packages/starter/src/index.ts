@@ -2,6 +2,8 @@
 export { type ActionAttributes, actionResult, twoPhaseAction } from './actions.ts'
 export { currentTransactionId } from './current-transaction.ts'
 export { distributedService } from './distributed-service.ts'
+export { type IdempotencyAttributes, idempotent } from './idempotency.ts'
+export { Messages } from './messages.ts'
 export { type LockAttributes, locked } from './method-locks.ts'
 export type {
   CoordinatorSettings,

@@ -1,7 +1,8 @@
-import { type TransactionAttributes, Transactions } from '@lockstep/framework/transactions'
+import type { TransactionAttributes, Transactions } from '@lockstep/framework/transactions'
 import type { Resources } from '@lockstep/tx'
 import { JoiningTransactionManager } from '@lockstep/tx/transaction-manager'
 import { ambient, asGlobal, currentAction } from './current-transaction.ts'
+import { ServiceTransactions } from './service-transactions.ts'
 
 /** Says that the work needs a transaction of its own, once the rules for a caller's request have allowed that. */
 const needsLocal = new Error('the work needs a local transaction')
@@ -15,7 +16,7 @@ class JoiningManager extends JoiningTransactionManager<Resources> {
 }
 
 /** The transactions of a service without a coordinator. Work joins its caller's transaction, or else a local one. */
-export class JoinedOrLocal extends Transactions<unknown> {
+export class JoinedOrLocal extends ServiceTransactions {
   readonly #local: Transactions<unknown>
 
   constructor(local: Transactions<unknown>) {
@@ -37,15 +38,15 @@ export class JoinedOrLocal extends Transactions<unknown> {
     else super.afterCompletion(hook)
   }
 
-  override async run<R>(
-    work: () => R | Promise<R>,
-    attributes: TransactionAttributes = {},
+  protected override async propagate<R>(
+    work: () => Promise<R>,
+    attributes: TransactionAttributes,
   ): Promise<R> {
     const { propagation } = attributes
     if (propagation === 'requires-new' || propagation === 'not-supported' || this.#isLocal)
       return await this.#local.run(work, attributes)
     return await super
-      .run(work, attributes)
+      .propagate(work, attributes)
       .catch((error: unknown) =>
         error === needsLocal ? this.#local.run(work, attributes) : Promise.reject(error),
       )

@@ -7,12 +7,14 @@
 import { Annotation } from '@lockstep/framework/aop'
 import type { SqlSessionTemplate } from '@lockstep/framework/sql-session'
 import { TransactionError, type Transactions } from '@lockstep/framework/transactions'
-import { type AcquireOptions, type Lock, type Locks, passSqlFence } from '@lockstep/lock'
+import type { AcquireOptions, Lock, Locks } from '@lockstep/lock'
+import { enterSqlFence } from '@lockstep/lock/internal'
 import type { Milliseconds, Signal } from '@lockstep/process'
 import { checkOptions, InvalidOptionError, option, Semaphore } from '@lockstep/process/async'
 import { carryFencingToken, fencingTokenOf } from '@lockstep/tx'
 import { asyncVariable } from './async-variable.ts'
 import { asGlobal, currentAction, type FencingToken } from './current-transaction.ts'
+import { currentScope } from './service-transactions.ts'
 
 /** The lock of a method. */
 export interface LockAttributes extends Pick<AcquireOptions, 'ttlMs' | 'waitMs'> {
@@ -186,8 +188,14 @@ export class MethodLocks {
       entered.set(token.resource, token.token)
     }
     // In these modes only actions reach the database, and each passes the fences itself.
-    if (tokens.length > 0 && global?.mode !== 'tcc' && global?.mode !== 'saga')
-      await passSqlFence(this.#sql, tokens)
+    if (tokens.length === 0 || global?.mode === 'tcc' || global?.mode === 'saga') return
+    const complete = await enterSqlFence(this.#sql, tokens)
+    if (complete === undefined) return
+    // The check of the snapshot would fix one, and hide newer rows from the method. So it comes last, unless the
+    // transaction has its snapshot already.
+    const scope = currentScope()
+    if (scope?.last === undefined || scope.hasRead) await complete()
+    else scope.last.push(complete)
   }
 }
 

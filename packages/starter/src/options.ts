@@ -1,8 +1,16 @@
 import type { MysqlPool, PgliteClient, PostgresPool } from '@lockstep/drivers'
 import type { Locks } from '@lockstep/lock'
+import type { Milliseconds } from '@lockstep/process'
 import { option, type OptionRules } from '@lockstep/process/async'
 import type { Observer } from '@lockstep/process/observe'
-import type { CoordinatorOptions, DecisionLog, Mode, Resources, Tracer } from '@lockstep/tx'
+import type {
+  CoordinatorOptions,
+  DecisionLog,
+  Mode,
+  RelayOptions,
+  Resources,
+  Tracer,
+} from '@lockstep/tx'
 import type { RemoteServiceOptions, Secrets, TraceContext } from '@lockstep/tx/services'
 
 /** A `Pool` of `pg` or `mysql2/promise`, or a PGlite. */
@@ -27,12 +35,16 @@ export interface TableOptions {
   /** The modes in which the database takes part. Default: only `xa`. */
   readonly modes?: readonly Mode[]
   /**
-   * The application's tables, which AT in PostgreSQL must know. Give their names, or their columns by name to
+   * The application's tables, which are the only ones that AT touches. Give their names, or their columns by name to
    * have them created too: `{ stock: 'item varchar(64) primary key, amount integer' }`.
    */
   readonly tables?: readonly string[] | Readonly<Record<string, string>>
   /** Defines a `LeasedSnowflake` bean, which leases its worker id in this database. */
   readonly ids?: 'snowflake'
+  /** Allows `idempotent` methods. Their keys are kept for at least `keepMs`, by default a day. */
+  readonly idempotency?: { readonly keepMs?: Milliseconds }
+  /** Defines the beans `Messages` and `Outbox`, and runs a relay with these options. With `{}`, another process must. */
+  readonly outbox?: Omit<RelayOptions, 'signal'> | Readonly<Record<string, never>>
   /** Lets the service begin global transactions. Without it, its own transactions are local. */
   readonly coordinator?: CoordinatorSettings
 }
@@ -71,6 +83,8 @@ export const tableRules: OptionRules<TableOptions> = {
       ? undefined
       : 'a list of names, or columns by name',
   ids: option.oneOf('snowflake'),
+  idempotency: objectRule,
+  outbox: objectRule,
   coordinator: objectRule,
 }
 

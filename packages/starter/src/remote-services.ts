@@ -2,6 +2,7 @@ import { TransactionError, type Transactions } from '@lockstep/framework/transac
 import { InvalidOptionError } from '@lockstep/process/async'
 import { callService, type ServiceSession } from '@lockstep/tx/services'
 import { asGlobal } from './current-transaction.ts'
+import { note } from './service-transactions.ts'
 
 /** The bean by which transactional methods call the `services` of a `distributedService`. */
 export class RemoteServices {
@@ -28,6 +29,7 @@ export class RemoteServices {
       const known = this.#names.join(', ') || 'none'
       throw new InvalidOptionError(`there is no service '${service}'; the services are: ${known}`)
     }
+    note('mayHaveWritten')
     const transaction = asGlobal(this.#transactions.current())
     if (transaction !== undefined) return (await transaction.on(service)) as ServiceSession
     const text = `a call of '${service}' needs a global transaction. Make it in a transactional method that is no twoPhaseAction, and that a caller or this service's coordinator runs`

@@ -3,9 +3,10 @@ import { SqlWorkerLeases } from '@lockstep/idgen'
 import { createSqlFence } from '@lockstep/lock'
 import { checkOptions } from '@lockstep/process/async'
 import { warn } from '@lockstep/process/internal'
-import { SqlFences } from '@lockstep/tx'
+import { Outbox, SqlFences } from '@lockstep/tx'
 import { hasActions } from './actions.ts'
 import { dialectOf } from './dialects.ts'
+import { createKeyTable, keyTable } from './key-table.ts'
 import { defaultModes, type TableOptions, tableRules } from './options.ts'
 
 /**
@@ -17,18 +18,37 @@ import { defaultModes, type TableOptions, tableRules } from './options.ts'
  */
 export async function createTables(options: TableOptions): Promise<void> {
   checkOptions(options, tableRules)
-  const { database, modes = defaultModes, tables = [], ids, coordinator } = options
+  const {
+    database,
+    modes = defaultModes,
+    tables = [],
+    ids,
+    coordinator,
+    idempotency,
+    outbox,
+  } = options
   const dialect = dialectOf(database)
   const definitions = Array.isArray(tables) ? [] : Object.entries(tables)
   for (const [name, columns] of definitions)
     await sqlDriver(database).create(`create table if not exists ${name} (${columns})`)
   await createSqlFence(database)
-  if (hasActions(modes)) await new SqlFences(database).create()
+  if (hasTccFences(options)) await new SqlFences(database).create()
+  if (idempotency !== undefined) await createKeyTable(database)
+  if (outbox !== undefined) await new Outbox(database).create()
   if (ids !== undefined) await new SqlWorkerLeases({ database }).create()
   if (coordinator !== undefined && coordinator.log === undefined)
     await dialect.decisionLog().create()
   if (!modes.includes('at')) return
   const names: readonly string[] = Array.isArray(tables) ? tables : Object.keys(tables)
-  for (const refusal of await dialect.enableAt([...names, 'lock_fences']))
+  for (const refusal of await dialect.enableAt([
+    ...names,
+    'lock_fences',
+    ...(idempotency ? [keyTable] : []),
+  ]))
     warn(`AT will refuse some changes: ${refusal}`)
+}
+
+/** Whether the service has `lockstep_fence`. In AT mode, messages wait there for the decision. */
+export function hasTccFences({ modes = defaultModes, outbox }: TableOptions): boolean {
+  return hasActions(modes) || (modes.includes('at') && outbox !== undefined)
 }

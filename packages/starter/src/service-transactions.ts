@@ -1,0 +1,85 @@
+import { type TransactionAttributes, Transactions } from '@lockstep/framework/transactions'
+import { warnOnce } from '@lockstep/process/internal'
+import { enclosingBarrier } from '@lockstep/tx/internal'
+import { asyncVariable } from './async-variable.ts'
+
+/** What this service has done in one transaction. */
+export interface TransactionScope {
+  readonly transaction: unknown
+  /** Whether the template has run a plain read, which fixes the snapshot in MySQL. */
+  hasRead: boolean
+  mayHaveWritten: boolean
+  hasIdempotencyKey: boolean
+  /** Work that must follow the application's statements. It is missing once that work has begun. */
+  last: (() => Promise<void>)[] | undefined
+}
+
+const scopes = asyncVariable<TransactionScope>()
+
+export function currentScope(): TransactionScope | undefined {
+  return scopes.getStore()
+}
+
+/** Records a fact in the current scope, if there is one. */
+export function note(fact: 'hasRead' | 'mayHaveWritten' | 'hasIdempotencyKey'): void {
+  const scope = currentScope()
+  if (scope !== undefined) scope[fact] = true
+}
+
+/** The `Transactions` of a service. The outermost work of each transaction has a scope. */
+export class ServiceTransactions extends Transactions<unknown> {
+  override async run<R>(
+    work: () => R | Promise<R>,
+    attributes: TransactionAttributes = {},
+  ): Promise<R> {
+    const barrier = enclosingBarrier()
+    const { propagation = 'required' } = attributes
+    const isApart =
+      barrier !== undefined && propagation === 'required' && this.current() === undefined
+    let scope: TransactionScope | undefined
+    const noted = (): R | Promise<R> => {
+      scope = currentScope()
+      return work()
+    }
+    const result = await this.propagate(() => this.#inScope(noted, attributes), attributes)
+    if (isApart && scope?.mayHaveWritten === true && !scope.hasIdempotencyKey) {
+      barrier.hasCommittedApart = true
+      warnOnce(
+        'a transactional method commits apart from the Barrier around it, so a retry after a crash repeats it. Mark the method as idempotent instead',
+      )
+    }
+    return result
+  }
+
+  override runIn<R>(transaction: unknown, work: () => R | Promise<R>): Promise<R> {
+    return super.runIn(transaction, () => this.#inScope(work, {}))
+  }
+
+  /** Begins or joins the transaction of some work. */
+  protected propagate<R>(work: () => Promise<R>, attributes: TransactionAttributes): Promise<R> {
+    return super.run(work, attributes)
+  }
+
+  async #inScope<R>(work: () => R | Promise<R>, { undoes }: TransactionAttributes): Promise<R> {
+    const transaction = this.current()
+    const outer = currentScope()
+    if (outer?.last !== undefined && outer.transaction === transaction) return await work()
+    const facts = { hasRead: false, mayHaveWritten: false, hasIdempotencyKey: false }
+    const scope: TransactionScope = { transaction, ...facts, last: [] }
+    const end = async (): Promise<void> => {
+      const { last = [] } = scope
+      scope.last = undefined
+      // As a participant, a step that fails causes a rollback, whatever `undoes` says.
+      for (const step of last) await this.propagate(step, {})
+    }
+    try {
+      const result = await scopes.run(scope, async () => await work())
+      await end()
+      return result
+    } catch (error) {
+      if (scope.last?.length && undoes !== undefined && !undoes(error)) await end()
+      scope.last = undefined
+      throw error
+    }
+  }
+}
