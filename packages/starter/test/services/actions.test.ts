@@ -9,7 +9,8 @@ import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import type { Mode } from '@lockstep/tx'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { actionResult, distributedService, locked, twoPhaseAction } from '../../src/index.ts'
-import { memoryLog, modes, newDatabase, poolAt } from './two-services.ts'
+import { memoryLog, modes } from '../one-service.ts'
+import { newDatabase, poolAt } from './two-services.ts'
 
 const statements = new Namespace('items')
 const read = statements.select<{ item: string }, { amount: number }>(

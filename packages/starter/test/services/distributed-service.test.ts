@@ -13,16 +13,8 @@ import {
   distributedService,
   twoPhaseAction,
 } from '../../src/index.ts'
-import {
-  memoryLog,
-  modes,
-  newDatabase,
-  poolAt,
-  read,
-  tables,
-  twoServices,
-  write,
-} from './two-services.ts'
+import { memoryLog, modes } from '../one-service.ts'
+import { newDatabase, poolAt, read, tables, twoServices, write } from './two-services.ts'
 
 const patiently = { timeout: 20_000 }
 

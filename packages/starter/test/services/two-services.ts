@@ -8,7 +8,6 @@ import { Transactions } from '@lockstep/framework/transactions'
 import { type Locks, memoryLocks } from '@lockstep/lock'
 import type { ObservedEvent } from '@lockstep/process/observe'
 import type { RunningServer } from '@lockstep/servers'
-import { type Mode, RecordedDecisions } from '@lockstep/tx'
 import { createPool } from 'mysql2/promise'
 import { Pool } from 'pg'
 import { onTestFinished } from 'vitest'
@@ -19,8 +18,8 @@ import {
   RemoteServices,
   twoPhaseAction,
 } from '../../src/index.ts'
+import { memoryLog, modes } from '../one-service.ts'
 
-export const modes: readonly Mode[] = ['xa', 'at', 'tcc', 'saga']
 export const tables = { stock: 'id integer primary key, amount integer not null' }
 const secret = 'a secret for the tests only'
 
@@ -48,18 +47,6 @@ export async function newDatabase(server: RunningServer): Promise<string> {
   await sqlDriver(pool).query(`create database ${name}`)
   await pool.end()
   return server.url.replace(/\w+$/, name)
-}
-
-export function memoryLog() {
-  const done = async () => undefined
-  const saved = { snapshot: undefined, entries: [] }
-  return new RecordedDecisions({
-    saved,
-    newLife: () => 'first',
-    append: done,
-    compact: () => undefined,
-    close: done,
-  })
 }
 
 export async function twoServices(server: RunningServer, locks: Locks = memoryLocks()) {

@@ -1,0 +1,232 @@
+/** The starter on PGlite, which is slow to start, so all quick tests with a database share this file. */
+import { PGlite } from '@electric-sql/pglite'
+import { component } from '@lockstep/framework/ioc'
+import { SqlSessionTemplate } from '@lockstep/framework/sql-session'
+import { type Locks, memoryLocks } from '@lockstep/lock'
+import { Outbox } from '@lockstep/tx'
+import fc from 'fast-check'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { warnings } from '../../../test/warnings.ts'
+import { actionResult, idempotent, locked, Messages, twoPhaseAction } from '../src/index.ts'
+import { fail, modes, modesAndLocal, noMoney, oneService } from './one-service.ts'
+import { retriesHold } from './retry-cases.ts'
+
+let database: PGlite
+beforeAll(async () => {
+  const startParams = [...PGlite.defaultStartParams, '-c', 'max_prepared_transactions=16']
+  database = await PGlite.create({ startParams })
+})
+afterAll(() => database.close())
+
+describe('locks', () => {
+  class Baskets {
+    async buy(_items: readonly string[]) {}
+    async cancel() {}
+  }
+  locked.on(Baskets, 'buy', { resource: (items: readonly string[]) => items })
+  twoPhaseAction.on(Baskets, 'buy', { cancel: 'cancel' })
+  const basketsWith = async (mode: (typeof modesAndLocal)[number], acquire: Locks['acquire']) => {
+    const options = { locks: { acquire } as Locks }
+    return (await oneService(database, mode, [component(Baskets)], options)).context.getBean(
+      Baskets,
+    )
+  }
+
+  test('any two baskets lock their common items in one order, and each once', async () => {
+    const locks = memoryLocks()
+    const acquired: string[] = []
+    const baskets = await basketsWith('local', (name) => (acquired.push(name), locks.acquire(name)))
+    const orderOf = (items: string[]) => baskets.buy(items).then(() => acquired.splice(0))
+    const basket = fc.array(fc.constantFrom<string>('a', 'B', 'b', '10', '9', '茶'), {
+      minLength: 3,
+    })
+    const property = fc.asyncProperty(basket, basket, async (one, other) => {
+      const [first, second] = [await orderOf(one), await orderOf(other)]
+      expect(first.toSorted()).toEqual([...new Set(one)].toSorted())
+      expect(first.filter((item) => other.includes(item))).toEqual(
+        second.filter((item) => one.includes(item)),
+      )
+    })
+    await fc.assert(property, { numRuns: 25 })
+  })
+
+  test.for(modesAndLocal)('in %s, a token passes exactly if no higher one has', async (mode) => {
+    let [token, round] = [0, 0]
+    const { signal } = new AbortController()
+    const release = async () => true
+    const baskets = await basketsWith(
+      mode,
+      async (resource) => ({ resource, token, signal, release }) as never,
+    )
+    const property = fc.asyncProperty(
+      fc.shuffledSubarray([1, 2, 2, 3, 4], { minLength: 4 }),
+      async (tokens) => {
+        const item = `${mode} ${++round}`
+        let highest = 0
+        for (token of tokens) {
+          const code = await baskets.buy([item]).catch((error) => error.code)
+          expect(code).toBe(token < highest ? 'lost' : undefined)
+          highest = Math.max(highest, token)
+        }
+      },
+    )
+    await fc.assert(property, { numRuns: 3 })
+  })
+})
+
+describe('actions', () => {
+  interface Tree {
+    readonly children: readonly Tree[]
+  }
+
+  test.for(['tcc', 'saga'] as const)(
+    'in %s, compensation reverses the completion of any tree',
+    async (mode) => {
+      const [completed, cancelled]: [unknown[], unknown[]] = [[], []]
+      class Steps {
+        async step(path: string, { children }: Tree) {
+          for (const [at, child] of children.entries()) await steps.step(`${path}.${at}`, child)
+          completed.push([path, path.length])
+          return path.length
+        }
+        async cancel(path: string) {
+          cancelled.push([path, actionResult()])
+        }
+      }
+      twoPhaseAction.on(Steps, 'step', { cancel: 'cancel' })
+      const { context, run } = await oneService(database, mode, [component(Steps)])
+      const steps = context.getBean(Steps)
+      const tree = fc.memo(
+        (depth): fc.Arbitrary<Tree> =>
+          fc.record({
+            children: depth === 0 ? fc.constant([]) : fc.array(tree(depth - 1), { maxLength: 2 }),
+          }),
+      )
+      const property = fc.asyncProperty(
+        fc.array(tree(3), { minLength: 1, maxLength: 3 }),
+        async (roots) => {
+          const work = async () => {
+            for (const [at, root] of roots.entries()) await steps.step(`${at}`, root)
+            await fail()
+          }
+          await expect(run(work)).rejects.toBe(noMoney)
+          expect(cancelled.splice(0)).toEqual(completed.splice(0).toReversed())
+        },
+      )
+      await fc.assert(property, { numRuns: 12 })
+    },
+  )
+
+  /** An action that does `work` with its argument. `later` has what the other phases have got. */
+  async function actionOf<Value>(
+    mode: (typeof modes)[number],
+    work: (value: Value) => unknown,
+    options = {},
+  ) {
+    const later: unknown[] = []
+    class Any {
+      async act(value: Value) {
+        return work(value)
+      }
+      async note(value: Value) {
+        later.push([value, actionResult()])
+      }
+    }
+    twoPhaseAction.on(Any, 'act', { confirm: 'note', cancel: 'note', undo: 'note' })
+    const service = await oneService(database, mode, [component(Any)], options)
+    return { ...service, later, act: (value: Value) => service.context.getBean(Any).act(value) }
+  }
+
+  test.for(modes)(
+    'in %s, later phases get the values as given, with what the try has filled in',
+    async (mode) => {
+      warnings()
+      const order = () => ({
+        at: new Date(5),
+        buyer: 2n ** 62n,
+        amounts: [1, 2],
+        left: 3,
+        taken: [] as number[],
+      })
+      const result = new Map([[1n, new Date(7)]])
+      const { act, run, later } = await actionOf(mode, (given: ReturnType<typeof order>) => {
+        expect(given).toEqual(order())
+        given.taken.push(...given.amounts.splice(0))
+        Object.assign(given, { left: 0, id: 17 })
+        return result
+      })
+      expect(await act(order())).toBe(result)
+      await expect(run(() => act(order()).then(fail))).rejects.toBe(noMoney)
+      const phase = [{ ...order(), taken: [1, 2], id: 17 }, result]
+      expect(later).toEqual(mode === 'saga' ? [phase, phase, phase] : [phase, phase])
+    },
+  )
+
+  test("an instance's fields and getters serve with a warning, and its methods are refused in the try", async () => {
+    const warned = warnings()
+    class Line {
+      count = 3
+      get total() {
+        return 2 * this.count
+      }
+      valueOf() {
+        return 6
+      }
+    }
+    const reading = await actionOf('tcc', ({ total }: Line) => total)
+    await reading.act(new Line())
+    expect(JSON.stringify(reading.later)).toBe('[[{"count":3,"total":6},6]]')
+    expect(warned).toEqual([expect.stringContaining('instance of Line')])
+    const calling = await actionOf('tcc', (line: Line) => Number(line))
+    await expect(calling.act(new Line())).rejects.toThrow('the method valueOf')
+    expect(await (await actionOf('xa', (line: Line) => Number(line))).act(new Line())).toBe(6)
+  })
+
+  test('a try that 0.3.0 has stored is cancelled with its arguments', async () => {
+    const { act, run, later } = await actionOf('tcc', () => 0)
+    const input = { parameters: [{ value: { type: 'tea' } }, {}], tokens: [], call: 1 }
+    const calls = [{ action: 'method', input, result: [{ name: 'act', result: { value: 9 } }] }]
+    const replace = () =>
+      database.query("update lockstep_fence set calls = $1 where state = 'trying'", [
+        JSON.stringify(calls),
+      ])
+    await expect(run(() => act(0).then(replace).then(fail))).rejects.toBe(noMoney)
+    expect(later).toEqual([[{ type: 'tea' }, 9]])
+  })
+
+  test("an outbox's own sendBy in a try causes a warning", async () => {
+    const warned = warnings()
+    const send = (): Promise<void> =>
+      context
+        .getBean(SqlSessionTemplate)
+        .withTransaction((own) =>
+          context
+            .getBean(Outbox)
+            .sendBy((sql) => own.query(sql), { id: '1', topic: 'orders', body: 1 }),
+        )
+    const { act, context, update } = await actionOf('saga', send, { outbox: {} })
+    await act(0)
+    expect(warned).toEqual([expect.stringContaining('even after a rollback')])
+    expect(await update('delete from lockstep_outbox')).toMatchObject({ rowCount: 1 })
+  })
+})
+
+describe('retries', () => {
+  retriesHold(() => database)
+
+  test('what could have no effect is refused', async () => {
+    class Orders {
+      async place() {}
+    }
+    idempotent.on(Orders, 'place', { key: () => 1 })
+    await expect(oneService(database, 'local', [component(Orders)])).rejects.toThrow(
+      'option idempotency',
+    )
+    await expect(
+      oneService(database, 'local', [], { outbox: { attempts: 3 } as never }),
+    ).rejects.toThrow('publish')
+    const { context } = await oneService(database, 'local', [], { outbox: {} })
+    const sending = context.getBean(Messages).send({ id: '1', topic: 'orders', body: 1 })
+    await expect(sending).rejects.toMatchObject({ code: 'no-transaction' })
+  })
+})
