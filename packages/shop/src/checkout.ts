@@ -13,8 +13,11 @@ import type { OrderSteps } from './order-steps.ts'
 import type { Tables } from './tables.ts'
 
 export interface Checkout {
-  /** Rejects with a `Refusal` if the order was not placed. After any other error, it may have been. */
-  run(order: Order): Promise<void>
+  /**
+   * Rejects with a `Refusal` if the order was not placed. After any other error, it may have been. A checkout that
+   * recognizes a repeated request resolves with the id of the order that counts.
+   */
+  run(order: Order): Promise<string | void>
 }
 
 export const Checkout: Token<Checkout> = new Token('Checkout')

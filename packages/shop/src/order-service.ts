@@ -21,7 +21,7 @@ export class OrderService {
       const lock = await this.#steps.lockItem(purchase)
       life.send('begin')
       try {
-        await this.#checkout.run({ ...purchase, id, ...lock.fence })
+        id = (await this.#checkout.run({ ...purchase, id, ...lock.fence })) ?? id
       } finally {
         await lock.release()
       }

@@ -5,7 +5,7 @@ export const price = 30
 
 /** A buyer's request for one item. */
 export interface Purchase {
-  /** Tells it from the buyer's other requests, in traces. */
+  /** Tells it from the buyer's other requests. On real servers, a retry repeats it. */
   readonly request: string
   readonly buyer: number
 }

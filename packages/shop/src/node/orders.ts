@@ -17,7 +17,7 @@ import { OrderService } from '../order-service.ts'
 import { OrderSteps } from '../order-steps.ts'
 import { OrderBook } from './order-book.ts'
 import { page } from './page.ts'
-import { PurchaseBody } from './requests.ts'
+import { idempotencyKey, PurchaseBody } from './requests.ts'
 import { checkoutBy, Sale } from './sale.ts'
 import type { Settings } from './settings.ts'
 import { sellingIn } from './stock.ts'
@@ -40,10 +40,14 @@ export function orderService(settings: Settings, stockUrl: string, locks: Locks)
           [],
           () => new ResponseEntity(200, page, { 'content-type': 'text/html; charset=utf-8' }),
         ),
-        postMapping('/orders', [requestBody(PurchaseBody)], async (orders, { buyer }) => {
-          const answer = await orders.place({ request: randomUUID(), buyer })
-          return new ResponseEntity(statuses[answer.is], answer)
-        }),
+        postMapping(
+          '/orders',
+          [requestBody(PurchaseBody), idempotencyKey],
+          async (orders, { buyer }, key) => {
+            const answer = await orders.place({ request: key ?? randomUUID(), buyer })
+            return new ResponseEntity(statuses[answer.is], answer)
+          },
+        ),
       ]),
       controller(OrderBook, [
         getMapping('/orders', [], (book) => book.latest()),

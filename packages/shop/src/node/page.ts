@@ -35,21 +35,21 @@ export const page = `<!doctype html>
       title: 'Flash sale', buyer: 'Buyer', buy: 'Buy one tea', latest: 'Latest orders', order: 'Order',
       left: 'A tea costs 30, and each buyer starts with 100. In stock: %.',
       placed: 'Order % is placed.',
-      'in-doubt': 'The outcome of order % is not known yet.',
+      'in-doubt': 'The outcome of order % is not known yet. Try again to find out: you will be charged only once.',
       'sold-out': 'Sold out.',
       'no-money': 'This buyer cannot pay.',
-      failed: 'The order failed, and nothing was charged. Please try again.',
-      silent: 'The shop did not respond. The order may have been placed.',
+      failed: 'This attempt failed. Please try again: you will be charged only once.',
+      silent: 'The shop did not respond. Please try again: you will be charged only once.',
     },
     zh: {
       title: '秒杀', buyer: '买家', buy: '购买一份茶叶', latest: '最新订单', order: '订单',
       left: '每份茶叶 30 元，每位买家的初始余额为 100 元。剩余库存：%。',
       placed: '订单 % 已提交成功。',
-      'in-doubt': '订单 % 的结果暂时未知。',
+      'in-doubt': '订单 % 的结果暂时未知。重试即可确认结果，不会重复扣款。',
       'sold-out': '已售罄。',
       'no-money': '该买家余额不足。',
-      failed: '下单失败，没有扣款，请重试。',
-      silent: '商店没有响应，订单可能已经提交。',
+      failed: '本次下单失败。请重试，不会重复扣款。',
+      silent: '商店没有响应。请重试，不会重复扣款。',
     },
   }
   const language = navigator.language.startsWith('zh') ? 'zh' : 'en'
@@ -73,9 +73,14 @@ export const page = `<!doctype html>
   find('form').addEventListener('submit', async (event) => {
     event.preventDefault()
     find('button').disabled = true
-    const body = JSON.stringify({ buyer: find('input').valueAsNumber })
-    const headers = { 'content-type': 'application/json' }
+    const buyer = find('input').valueAsNumber
+    // The key lasts until the order is placed, also through a reload, so that a retry cannot buy twice.
+    const slot = 'key of ' + buyer
+    sessionStorage[slot] ??= crypto.getRandomValues(new Uint32Array(4)).join('-')
+    const body = JSON.stringify({ buyer })
+    const headers = { 'content-type': 'application/json', 'idempotency-key': sessionStorage[slot] }
     const answer = await fetch('/orders', { method: 'POST', headers, body }).then((response) => response.json()).catch(() => ({}))
+    if (answer.is === 'placed') sessionStorage.removeItem(slot)
     find('#answer').textContent = say(answer.reason ?? answer.is ?? 'silent', answer.order)
     find('button').disabled = false
     await refresh()

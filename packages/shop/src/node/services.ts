@@ -14,9 +14,26 @@ import { stockService, stockTables } from './stock.ts'
 
 type Own = Omit<DistributedServiceOptions, 'database'>
 
+/** Only AT changes the schema, and needs rights for that. After a change of mode, its last branches must still end. */
+async function needsAt(
+  { mode, only = 'orders', database: url }: Settings,
+  database: object,
+): Promise<boolean> {
+  if (mode === 'at' || (mode === undefined && only !== 'orders')) return true
+  const undoLog = url?.startsWith('mysql') ? 'lockstep_change' : 'lockstep.change'
+  return await (database as { query(sql: string): Promise<unknown> })
+    .query(`select 1 from ${undoLog} where false`)
+    .then(
+      () => true,
+      () => false,
+    )
+}
+
 async function service(settings: Settings, own: Own, beans: Configuration) {
   const database = await openDatabase(settings.database, own.name)
-  const modes: Own['modes'] = ['xa', 'at', 'tcc', 'saga']
+  const modes: Own['modes'] = (await needsAt(settings, database))
+    ? ['xa', 'at', 'tcc', 'saga']
+    : ['xa', 'tcc', 'saga']
   return new ApplicationContext({
     imports: [distributedService({ ...own, database, modes, observer }), beans],
     beans: [webServer({ port: settings.port }), metricsRoute],
@@ -38,7 +55,7 @@ export function accounts(settings: Settings): Promise<ApplicationContext> {
 
 /** The order service has the locks, the ids and the coordinator. */
 export async function orders(settings: Settings, stockUrl: string, accountsUrl: string) {
-  const { secret, mode, database, data } = settings
+  const { secret, mode = 'xa', database, data } = settings
   const { locks, closes } = await openLocks(settings, observer)
   const name = `orders-${settings.replica}`
   const log = database?.startsWith('mysql') ? { log: await openFileLog(join(data, name)) } : {}
@@ -47,7 +64,7 @@ export async function orders(settings: Settings, stockUrl: string, accountsUrl: 
   const own: Own = { name: 'orders', tables: orderTables, ids: 'snowflake', coordinator, services }
   return service(
     settings,
-    { ...own, locks },
+    { ...own, locks, idempotency: {} },
     { ...orderService(settings, stockUrl, locks), closes },
   )
 }

@@ -7,7 +7,7 @@ const usage = `Starts the shop's three services, or one replica of one of them.
   --database URL    mysql://… or postgres://…; each service creates a database of its own beside that one.
                     Default: an embedded PostgreSQL, which forgets everything at the end
   --locks URL       redis://…, zookeeper://HOST:PORT or etcd://HOST:PORT. Default: in PostgreSQL
-  --mode MODE       xa (the default), at, tcc or saga
+  --mode MODE       xa (the default), at, tcc or saga. Without it, a stock or account service of its own joins all
   --port N          of the page, or of the one service. Default: a free one
   --items N         the stock of a new sale. Default: 50
   --buyers N        the accounts of a new sale. Default: 200
@@ -43,7 +43,7 @@ const url = (...schemes: readonly string[]) =>
 const Flags = v.object({
   database: url('mysql', 'postgres', 'postgresql'),
   locks: url('redis', 'rediss', 'zookeeper', 'etcd'),
-  mode: v.optional(v.picklist(['xa', 'at', 'tcc', 'saga'], 'xa, at, tcc or saga'), 'xa'),
+  mode: v.optional(v.picklist(['xa', 'at', 'tcc', 'saga'], 'xa, at, tcc or saga')),
   port: whole(0, 0, 65_535),
   items: whole(50, 0, 1_000_000),
   buyers: whole(200, 1, 10_000),

@@ -124,6 +124,7 @@ describe.runIf(hasServer('mariadb') && hasServer('redis')).for(modes)(
       // A buyer may be told 'sold out' while the last item is reserved for an order that then fails.
       expect(audit.orders.length + audit.left).toBe(items)
       expect(audit.orders.length).toBeGreaterThan(items - 5)
+      expect(new Set(audit.orders.map(({ buyer }) => buyer)).size).toBe(audit.orders.length)
       expect(sale.history.some(({ type }) => type === 'info')).toBe(true)
       expect(areRunning).toEqual([true, true, true])
     })

@@ -25,7 +25,7 @@ export class RealSale {
   async buyer(buyer: number): Promise<void> {
     while (!this.#isOver) {
       const end = this.#invoke({ type: 'buy', buyer })
-      const answer = await buy(this.#url, buyer).catch(() => undefined)
+      const answer = await buy(this.#url, buyer, 'the only purchase').catch(() => undefined)
       const type = answer?.is === 'refused' ? answer.reason : (answer?.is ?? 'no response')
       if (type === 'placed' || type === 'sold-out' || type === 'no-money') {
         const limit = type === 'no-money' ? Math.floor(balance / price) : items
@@ -83,7 +83,10 @@ async function read(database: string): Promise<Audit> {
         [`${service} tcc`]: await rows(
           `select 1 from test_${service}.lockstep_fence where state = 'trying'`,
         ),
-        [`${service} at`]: await rows(`select 1 from test_${service}.lockstep_change`),
+        [`${service} at`]:
+          (await rows(`show tables from test_${service} like 'lockstep_change'`)).length === 0
+            ? []
+            : await rows(`select 1 from test_${service}.lockstep_change`),
       })
     }
     const accounts = await rows(`select * from test_accounts.account where balance <> ${balance}`)

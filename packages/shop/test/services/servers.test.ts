@@ -19,8 +19,13 @@ const read = async (url: string) => (await fetch(url)).json()
 /** Buyer 1 can pay for three of four items. Then three others want the last one. */
 async function sellOut(url: string) {
   const answers = []
-  for (let n = 0; n < 4; n++) answers.push(await buy(url, 1))
-  answers.push(...(await Promise.all([2, 3, 4].map((buyer) => buy(url, buyer)))))
+  for (let n = 0; n < 4; n++) answers.push(await buy(url, 1, `click ${n}`))
+  expect(await buy(url, 1, 'click 0')).toEqual(answers[0])
+  answers.push(
+    ...(await Promise.all(
+      [2, 3, 4].map((buyer) => buy(url, buyer, buyer === 4 ? undefined : 'click 0')),
+    )),
+  )
   const ends = answers.map((one) => (one.is === 'refused' ? one.reason : one.is))
   expect(ends.slice(0, 4)).toEqual(['placed', 'placed', 'placed', 'no-money'])
   expect(ends.slice(4).toSorted()).toEqual(['placed', 'sold-out', 'sold-out'])

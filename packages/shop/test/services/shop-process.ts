@@ -39,10 +39,10 @@ export function startShop(flags: readonly string[]) {
 
 export type ShopProcess = ReturnType<typeof startShop>
 
-export async function buy(url: string, buyer: number): Promise<Answer> {
+export async function buy(url: string, buyer: number, key?: string): Promise<Answer> {
   const response = await fetch(`${url}/orders`, {
     method: 'POST',
-    headers: { 'content-type': 'application/json' },
+    headers: { 'content-type': 'application/json', ...(key && { 'idempotency-key': key }) },
     body: JSON.stringify({ buyer }),
     signal: AbortSignal.timeout(40_000),
   })
