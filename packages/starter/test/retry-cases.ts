@@ -69,16 +69,15 @@ export function retriesHold(database: () => ServiceDatabase) {
           round++
           for (const { keys, commits } of attempts) {
             const known = new Map(results)
-            const error = await shop
-              .run(async () => {
-                for (const key of keys.map((one) => `${round}${one}`)) {
-                  const result = await shop.till.pay(key)
-                  expect(result).toEqual(known.get(key) ?? result)
-                  known.set(key, result)
-                }
-                if (!commits) await fail()
-              })
-              .catch((cause: unknown) => cause)
+            const work = async () => {
+              for (const key of keys.map((one) => `${round}${one}`)) {
+                const result = await shop.till.pay(key)
+                expect(result).toEqual(known.get(key) ?? result)
+                known.set(key, result)
+              }
+              if (!commits) await fail()
+            }
+            const error = await shop.run(work).catch((cause: unknown) => cause)
             expect(error).toBe(commits ? undefined : noMoney)
             if (commits) for (const entry of known) results.set(...entry)
           }
