@@ -3,9 +3,11 @@ import { backup } from './formats/backup.ts'
 import { fence } from './formats/fence.ts'
 import { etcdData, etcdSnapshot, zooKeeperData, zooKeeperSnapshot } from './formats/gateways.ts'
 import { ids } from './formats/ids.ts'
+import { clusterSettings, liveHistories } from './formats/live.ts'
 import { patterns } from './formats/patterns.ts'
-import { raftDisks, raftLarge } from './formats/raft.ts'
-import { scenarios } from './formats/scenarios.ts'
+import { progress } from './formats/progress.ts'
+import { raftDisks, raftLarge, raftQuota } from './formats/raft.ts'
+import { experiments, scenarios } from './formats/scenarios.ts'
 import { decisions, sagas } from './formats/transactions.ts'
 import { treeLog, treeSnapshot } from './formats/tree.ts'
 import { outboxTables, sagaStates, sagaTables } from './formats/tx-tables.ts'
@@ -14,6 +16,7 @@ import { outboxTables, sagaStates, sagaTables } from './formats/tx-tables.ts'
 export const formats: readonly Format[] = [
   raftDisks,
   raftLarge,
+  raftQuota,
   backup,
   treeLog,
   treeSnapshot,
@@ -29,5 +32,9 @@ export const formats: readonly Format[] = [
   fence,
   ids,
   scenarios,
+  experiments,
+  clusterSettings,
+  liveHistories,
+  progress,
   patterns,
 ]

@@ -117,3 +117,21 @@ export const raftLarge: Format = {
       written: await cluster.read('n1', { type: 'range', key: 'a', end: 'c' }),
     })),
 }
+
+const underQuota: Members = { n1: { quotaBytes: 20_000 } }
+
+/** Chinese text that fits the quota in characters, but not in bytes, which version 5 of the limits counts. */
+export const raftQuota: Format = {
+  name: 'raft-quota',
+  needs: 'packages/raft/src/store/hash-server.ts',
+  write: (version, directory) =>
+    withStore(version, directory, underQuota, async (cluster) => {
+      for (let at = 0; at < 12; at++)
+        await cluster.apply({ type: 'put', key: `k${at}`, value: '值'.repeat(1_000) })
+    }),
+  read: (version, directory) =>
+    withStore(version, directory, underQuota, async (cluster) => ({
+      written: await cluster.read('n1', { type: 'range', ...everyKey }),
+      next: await cluster.apply({ type: 'put', key: 'next', value: '' }),
+    })),
+}

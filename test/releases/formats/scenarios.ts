@@ -5,10 +5,20 @@ import { type Format, has, type Version } from '../format.ts'
 
 type Sim = typeof import('@lockstep/sim')
 
-const entryPoints = ['idgen/lab', 'lock/lab', 'raft/lab', 'tx/lab', 'zab/lab', 'zab/tree-lab']
+const entryPoints = [
+  'idgen/lab',
+  'lock/lab',
+  'raft/lab',
+  'shop/lab',
+  'tx/lab',
+  'zab/lab',
+  'zab/tree-lab',
+]
 
 /** The labs of a version, each with the experiments that break a rule. */
-async function labsOf(version: Version): Promise<{ lab: Lab; flawed: Scenario | undefined }[]> {
+export async function labsOf(
+  version: Version,
+): Promise<{ lab: Lab; flawed: Scenario | undefined }[]> {
   const present = entryPoints.filter((one) => has(version, `packages/${one.split('/')[0]}`))
   const labs = present.map(async (one) => {
     const module = await version.load<Partial<Pick<Lab, 'experiments'>>>(`@lockstep/${one}`)
@@ -27,13 +37,12 @@ export const scenarios: Format = {
   name: 'scenarios',
   needs: 'packages/sim',
   async write(version, directory) {
-    const { encodeLink, writeOut } = await version.load<Sim>('@lockstep/sim')
+    const { writeOut } = await version.load<Sim>('@lockstep/sim')
     const all = (await labsOf(version)).flatMap(({ lab, flawed }) => {
       const drawn = { ...lab.scenario, seed: 5, work: { ...lab.scenario.work, operations: 6 } }
       return [drawn, writeOut(lab, drawn), ...(flawed === undefined ? [] : [flawed])]
     })
-    const stored = all.map((file) => ({ file, link: encodeLink(file) }))
-    await writeFile(join(directory, 'scenarios.json'), JSON.stringify(stored))
+    await store(version, directory, all)
   },
   async read(version, directory) {
     const { decodeLink, parseScenario, run } = await version.load<Sim>('@lockstep/sim')
@@ -49,4 +58,36 @@ export const scenarios: Format = {
     }
     return found
   },
+}
+
+const acrossSites: Scenario = {
+  v: 1,
+  lab: 'raft',
+  seed: 1,
+  nodes: 3,
+  sites: { east: ['n1', 'n2', 'c1'], west: ['n3'] },
+  links: [{ between: ['east', 'west'], delayMs: 20, loss: 0 }],
+  work: { script: [], timeoutMs: 1_000 },
+  load: { clients: 2, fromMs: 500, thinkMs: 100, mix: { writeShare: 0.5 } },
+  faults: [{ do: 'crash', node: 'site:west', at: 1_000 }],
+  healMs: 2_000,
+  quietMs: 2_000,
+}
+
+/** A scenario with sites and links, and each lab's new experiment, which has a load. */
+export const experiments: Format = {
+  name: 'experiments',
+  needs: 'packages/sim/src/sites.ts',
+  async write(version, directory) {
+    const { blankScenario } = await version.load<Sim>('@lockstep/sim')
+    const blank = (await labsOf(version)).map(({ lab }) => blankScenario(lab))
+    await store(version, directory, [acrossSites, ...blank])
+  },
+  read: (version, directory) => scenarios.read(version, directory),
+}
+
+async function store(version: Version, directory: string, all: readonly Scenario[]): Promise<void> {
+  const { encodeLink } = await version.load<Sim>('@lockstep/sim')
+  const stored = all.map((file) => ({ file, link: encodeLink(file) }))
+  await writeFile(join(directory, 'scenarios.json'), JSON.stringify(stored))
 }
