@@ -210,6 +210,21 @@ describe("the shop's rules", () => {
     expect(violations([...withAudit(events, audit), ...late])).toEqual([])
   })
 
+  test.prop([sales, fc.nat(), fc.boolean(), fc.constantFrom('answered', 'stored')])(
+    'find any id that is given twice, also to one buyer',
+    (given, index, isSameBuyer, where) => {
+      const { events, audit } = saleOf(given)
+      const { buyer, order } = audit.orders[index % audit.orders.length]
+      const twin = { buyer: isSameBuyer ? buyer : 99, order }
+      const answer = { type: 'no-money', order, limit: 0 } as const
+      const history =
+        where === 'stored'
+          ? withAudit(events, { ...audit, orders: [...audit.orders, twin] })
+          : [...events, ...served(200, buyer, answer), ...served(201, twin.buyer, answer)]
+      expect(violations(history).map(({ by }) => by)).toContain('no order id twice')
+    },
+  )
+
   describe.each(mistakes)('find %s', (_, by, say, plant) => {
     test.prop([sales])(`by '${by}' alone, and name operations of the history`, (given) => {
       const history = plant(saleOf(given))

@@ -2,6 +2,7 @@ import { figuresOf, run } from '@lockstep/sim'
 import { csvOf, metricsOf } from '@lockstep/sim/internal'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { figuresFrom } from '../../src/figures/figures.ts'
 import { longestOutage } from '../../src/figures/outage.ts'
 import { percentile } from '../../src/figures/samples.ts'
 import { exact, lab, reads, runOf } from './exact.ts'
@@ -151,4 +152,25 @@ test('CSV keeps text as text, and leaves missing figures empty', async () => {
   expect(metricsOf(await figuresIn({ work: reads(10) }))).toMatchObject({
     'operations.read.p50Ms': 2,
   })
+})
+
+test('each answer is either in one interval or late', () => {
+  // Multiples of half a millisecond often lie on the edge of an interval.
+  const times = fc.nat(200).map((steps) => steps * 500)
+  const outcomes = fc.constantFrom('answered', 'failed', 'unanswered')
+  const counts = { types: new Map(), syncs: 0, elections: null }
+  fc.assert(
+    fc.property(times, times, fc.array(fc.tuple(times, outcomes)), (from, length, ends) => {
+      const samples = ends.map(([after, outcome]) => ({
+        name: 'read',
+        start: from,
+        end: from + after,
+        outcome,
+        isOfLoad: true,
+      }))
+      const figures = figuresFrom({ samples, from, to: from + length, counts, faults: [] })
+      const inIntervals = figures.intervals.reduce((sum, { answered }) => sum + answered, 0)
+      expect(inIntervals + figures.lateAnswers).toBe(figures.total.answered)
+    }),
+  )
 })

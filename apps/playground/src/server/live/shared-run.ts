@@ -39,13 +39,16 @@ export interface SharedRunOptions extends LiveThreadData {
   readonly lingerMs: Milliseconds
 }
 
+type Thread = Pick<RunThread, keyof RunThread>
+type StartThread = (...parameters: ConstructorParameters<typeof RunThread>) => Thread
+
 /** A live run of the server, with its pages and its links. It ends `lingerMs` after its last page has left. */
 export class SharedRun {
   /** Part of the run's address. It gives no right. */
   readonly id: string = randomBytes(6).toString('hex')
   readonly log: FrameLog = new FrameLog()
   readonly guests: Guests = new Guests()
-  readonly thread: RunThread
+  readonly thread: Thread
   readonly #options: SharedRunOptions
   readonly #startedAt = performance.now()
   readonly #viewers = new Set<Viewer>()
@@ -55,10 +58,13 @@ export class SharedRun {
   #linger: { readonly timer: NodeJS.Timeout; readonly endsAt: number } | undefined
   #ending: Promise<void> | undefined
 
-  constructor(options: SharedRunOptions) {
+  constructor(
+    options: SharedRunOptions,
+    startThread: StartThread = (data, onEvent) => new RunThread(data, onEvent),
+  ) {
     const { source, labFile } = options
     this.#options = options
-    this.thread = new RunThread({ source, labFile }, (event) => this.#onEvent(event))
+    this.thread = startThread({ source, labFile }, (event) => this.#onEvent(event))
     void this.thread.exited.then(() => this.end(ended()))
     this.#publish({ type: 'links', keys: this.#keys })
   }
