@@ -13,7 +13,7 @@ import { type Command, InvalidArgumentError } from 'commander'
 import { checkFlaws } from './flaws.ts'
 import { replayRows, type Replay, writeReplay } from './replay.ts'
 import { repeated, integerBetween } from './terminal/arguments.ts'
-import { expectationOf } from './terminal/expectation.ts'
+import { expectationOf, expectationText, verdictText } from './terminal/expectation.ts'
 import { labelled, printDiagnostic, printJson, printTable } from './terminal/output.ts'
 import { setOption } from './terminal/set-option.ts'
 import { exit, flagOf, UsageError } from './terminal/usage.ts'
@@ -100,7 +100,7 @@ async function exploreCommand(source: string, flags: ExploreFlags): Promise<void
     printJson({ lab: lab.name, flaws, ...search, verdict, expected, asExpected, speed, found })
   } else {
     const met = verdict.is === 'unknown' ? 'no violation found' : 'as expected'
-    const assessment = asExpected ? met : `but it should be: ${expected.is}`
+    const assessment = asExpected ? met : `but ${expectationText(expected.is)}`
     printTable(rowsOf(result, assessment, seconds, replay))
   }
   process.exitCode = asExpected ? exit.expected : exit.unexpected
@@ -144,7 +144,6 @@ function rowsOf(
   seconds: number,
   replay: Replay | undefined,
 ): string[][] {
-  const by = 'by' in verdict ? ` by ${verdict.by}` : ''
   const rounds = counterexample?.rounds ?? []
   const { states, steps, depth, leavesOut, hidden, searches = [] } = search
   const isOne = searches.length < 2
@@ -154,7 +153,7 @@ function rowsOf(
     ...labelled('Settings', Object.keys(config).length > 0 ? [pairsText(config)] : []),
   ]
   return [
-    ['Verdict', `${verdict.is}${by}, ${assessment}`],
+    ['Verdict', `${verdictText(verdict)}, ${assessment}`],
     ['', verdict.text],
     ...(isOne || finder === undefined ? [] : [['Found by', `the search '${finder.name}'`]]),
     ...(isOne || finder !== undefined ? space : labelled('Searches', searches.map(searchText))),

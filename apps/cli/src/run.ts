@@ -23,7 +23,7 @@ import { type FirstHold, runUntil } from '@lockstep/playground/conditions'
 import { figureLines, type SkippedFault, skippedFaults } from './figure-lines.ts'
 import { condition } from './terminal/arguments.ts'
 import { writeCsv } from './terminal/csv-file.ts'
-import { type Expectation, expectationOf, mismatchOf } from './terminal/expectation.ts'
+import { type Expectation, expectationOf, mismatchOf, verdictText } from './terminal/expectation.ts'
 import {
   labelled,
   printDiagnostic,
@@ -214,12 +214,11 @@ function lines(
   const { verdict, verdicts, marks, steps, operations, messages, end, traceHash } = result
   const flaws = scenario.flaws ?? []
   const assessment = mismatch === undefined ? 'as expected' : `but ${mismatch}`
-  const by = 'by' in verdict ? ` by ${verdict.by}` : ''
   return [
     `${title}, seed ${scenario.seed}${flaws.length === 0 ? '' : `, flaw ${flaws.join(', ')}`}`,
     '',
     ...table([
-      ['Verdict', `${verdict.is}${by}, ${assessment}`],
+      ['Verdict', `${verdictText(verdict)}, ${assessment}`],
       ...verdicts.map(({ text }) => ['', text]),
       ...(until === undefined ? [] : [['Until', untilText(until)]]),
       ...labelled(

@@ -2,13 +2,13 @@
 import {
   type Adjusted,
   changeSettings,
-  checkNames,
   type Lab,
   type Scenario,
   ScenarioError,
   withFailure,
   withSettings,
 } from '@lockstep/sim'
+import { absentNames } from '@lockstep/sim/internal'
 import type { Command } from 'commander'
 import { printAdjustments } from './adjustments.ts'
 import { checkFlaws } from './flaws.ts'
@@ -52,7 +52,7 @@ export async function resolveScenario(
   const { scenario, adjustments } = adjusted(target, flags)
   printAdjustments(adjustments)
   if (!target.isStored) return { target, scenario }
-  for (const { message } of orUsageError(cannotRun, () => checkNames(target.lab, scenario)))
+  for (const { message } of orUsageError(cannotRun, () => absentNames(target.lab, scenario)))
     printDiagnostic(`lockstep: Warning: ${message}. That name has no effect.`)
   return { target, scenario }
 }

@@ -3,7 +3,7 @@ import { counted } from '@lockstep/process/internal'
 import { type Lab, type Scenario, type Size, type SwarmReport, swarmVerdict } from '@lockstep/sim'
 import type { Command } from 'commander'
 import { faultRows } from './fault-rows.ts'
-import { expectationOf } from './terminal/expectation.ts'
+import { expectationOf, expectationText, verdictText } from './terminal/expectation.ts'
 import { labelled, printJson, printLine, table } from './terminal/output.ts'
 import { type Replay, replayRows, writeReplay } from './replay.ts'
 import { progressBar } from './terminal/progress-bar.ts'
@@ -131,12 +131,11 @@ function lines(
   seconds: number,
   found: FoundViolation | undefined,
 ): string[] {
-  const judged = verdict.is === expected ? 'as expected' : `but it should be: ${expected}`
+  const judged = verdict.is === expected ? 'as expected' : `but ${expectationText(expected)}`
   const assessment = isAborted(verdict) ? 'before any checker could decide' : judged
-  const by = 'by' in verdict ? ` by ${verdict.by}` : ''
   const reached = lab.marks.map((mark) => `${mark}: ${report.marks[mark] || 'never'}`)
   return table([
-    ['Verdict', `${verdict.is}${by}, ${assessment}`],
+    ['Verdict', `${verdictText(verdict)}, ${assessment}`],
     ['', verdict.text],
     ['Runs', `${report.runs}, ${report.steps} steps, ${report.operations} operations`],
     ['Speed', `${Math.round(report.steps / seconds)} steps per second`],

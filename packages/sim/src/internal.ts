@@ -33,6 +33,7 @@ export {
   variantsOf,
   variationLimits,
 } from './experiment/vary.ts'
+export { absentNames } from './faults/names.ts'
 export { faultReport, skippedReport, targetLabel } from './faults/report.ts'
 export { namesIn, withHolders, withNames } from './faults/targets.ts'
 export { EventCounts } from './figures/event-counts.ts'

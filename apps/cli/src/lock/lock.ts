@@ -62,7 +62,10 @@ export function addLock(program: Command): void {
     .option('--cacert <file>', 'the CA to trust, for etcds:// and rediss://')
     .option('--cert <file>', "the client's certificate")
     .option('--key <file>', "the key of the client's certificate")
-    .option('--server-check', 'refuse a server that can lose a held lock or a token')
+    .option(
+      '--server-check',
+      "refuse a Redis that may evict any key, or a PostgreSQL that can lose a token; Redis's persistence and replication are not checked",
+    )
     .option('--no-server-check', 'accept such a server without a warning')
     .addHelpText(
       'after',

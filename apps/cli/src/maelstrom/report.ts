@@ -1,5 +1,6 @@
 import type { Latencies, TestResult } from '@lockstep/maelstrom'
 import { counted } from '@lockstep/process/internal'
+import { verdictText } from '../terminal/expectation.ts'
 import { shellWord } from '../terminal/shell-word.ts'
 
 /** A test's seed and output files. */
@@ -26,7 +27,7 @@ export function reportLines(
   const { operations, serverMessages, messagesPerOperation, latencies, stableLatencies } = figures
   const { all, ok, fail, info } = operations
   const rows: readonly (readonly [string, string | undefined])[] = [
-    ['Verdict', verdict.is === 'violated' ? `violated by ${verdict.by}` : verdict.is],
+    ['Verdict', verdict.is === 'violated' ? verdictText(verdict) : verdict.is],
     ['', verdict.text],
     ['Operations', `${all}: ${ok} ok, ${fail} failed, ${info} unknown`],
     [

@@ -12,6 +12,17 @@ export function expectationOf(flaws: readonly string[]): Expectation {
   return { is: flaws.length > 0 ? 'violated' : 'holds' }
 }
 
+/** A verdict in a few words. A rule's name is quoted, because it may be a claim, such as 'nothing oversold'. */
+export function verdictText(verdict: Verdict): string {
+  if (verdict.is === 'holds') return 'holds'
+  return verdict.is === 'violated' ? `violated (rule '${verdict.by}')` : `unknown ('${verdict.by}')`
+}
+
+/** Names the verdict that was not reached. */
+export function expectationText(is: Verdict['is']): string {
+  return `the expected verdict is '${is}'`
+}
+
 /** Says why a verdict is not the expected one; `undefined` if it is. */
 export function mismatchOf(
   verdict: Verdict,
@@ -19,9 +30,9 @@ export function mismatchOf(
   marks: ReadonlyMap<string, number>,
   experiment: Experiment | undefined,
 ): string | undefined {
-  if (verdict.is !== expected.is) return `it should be: ${expected.is}`
+  if (verdict.is !== expected.is) return expectationText(expected.is)
   if (verdict.is === 'violated' && expected.by !== undefined && verdict.by !== expected.by) {
-    return `it should be violated by: ${expected.by}`
+    return `the rule '${expected.by}' was expected to fail`
   }
   const missing = experiment?.marks?.find((mark) => !marks.has(mark))
   return missing === undefined ? undefined : `the run never reached: ${missing}`

@@ -62,7 +62,7 @@ describe('run', () => {
   test('a verdict that is not the expected one ends with exit code 1 and the reason', async () => {
     // In a calm run no node is asked twice for its vote, so the flaw changes nothing.
     const { code, stdout } = await lockstep(['run', experiment, '--flaw', 'vote-without-sync'])
-    expect(stdout).toContain('it should be: violated')
+    expect(stdout).toContain("the expected verdict is 'violated'")
     expect(code).toBe(1)
   })
 
@@ -103,4 +103,33 @@ test('list names every experiment and every flaw, also as JSON', async () => {
     expect(stdout).toContain(name)
     expect(json).toContain(`"${name}"`)
   }
+})
+
+test('a saved scenario whose fault never had a target runs, with a warning', () =>
+  inDirectory(async (directory) => {
+    const file = join(directory, 'saved.json')
+    const faults = [{ do: 'crash', node: 'leader', at: 500 }]
+    const work = { script: [], timeoutMs: 1000 }
+    await writeFile(
+      file,
+      JSON.stringify({
+        v: 1,
+        lab: 'raft',
+        seed: 1,
+        nodes: 3,
+        work,
+        faults,
+        healMs: 1000,
+        quietMs: 1000,
+      }),
+    )
+    expect(await lockstep(['run', file])).toMatchObject({
+      code: 0,
+      stderr: expect.stringMatching(/Warning.*@leader/),
+    })
+  }))
+
+test("a rule's name is not read as a part of the verdict", async () => {
+  const { stdout } = await lockstep('run --new shop --set fence=false --failure pause'.split(' '))
+  expect(stdout).toContain("violated (rule 'nothing oversold')")
 })

@@ -1,7 +1,6 @@
 import { factOf, type NodeId, type TraceEvent, worded } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
 import {
-  checkNames,
   encodeLink,
   type Execution,
   execute,
@@ -13,7 +12,7 @@ import {
   type Trace,
   type Turn,
 } from '@lockstep/sim'
-import { membershipOf } from '@lockstep/sim/internal'
+import { absentNames, membershipOf } from '@lockstep/sim/internal'
 import type { Editing } from './experiment-protocol.ts'
 import { FaultEvents } from './fault-events.ts'
 import { historyCards } from './history-cards.ts'
@@ -257,9 +256,9 @@ function setupOf({ faults: _f, hand: _h, finalReadsMs: _r, ...setup }: ResolvedS
   return JSON.stringify(setup)
 }
 
-/** Throws a `ScenarioError` for a name that the scenario cannot have, and warns of one that it merely lacks. */
+/** Warns of a name that the scenario lacks. Throws a `ScenarioError` as `absentNames` does. */
 function warningOf(lab: Lab, scenario: Scenario): LocalizedMessage | undefined {
-  const [absent] = checkNames(lab, scenario)
+  const [absent] = absentNames(lab, scenario)
   if (absent === undefined) return undefined
   const fact = worded(
     'absent-name',

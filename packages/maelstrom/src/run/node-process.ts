@@ -117,7 +117,7 @@ export class NodeProcess implements Process<Packet> {
     if (!isInteger(id) || Object.keys(others).length > 0)
       state.departures.add('envelope', () => `${this.#location()} is ${printable(line)}`)
     if (!state.servers.has(src) && !isClient(src)) {
-      return this.#refuse(line, 'has a "src" that is not a node, client or service')
+      return this.#refuse(line, unknownAddress('src', src, state))
     }
     if (dest === setupClient) return this.#onSetupReply(line, envelope)
     const packet = { type: typeOf(body), line: withId(state.nextId(), line, envelope) }
@@ -126,7 +126,7 @@ export class NodeProcess implements Process<Packet> {
       state.serverMessages++
       this.#context.send(dest, packet)
     } else if (!isClient(dest)) {
-      this.#refuse(line, 'has a "dest" that is not a node, client or service')
+      this.#refuse(line, unknownAddress('dest', dest, state))
     } else if (typeof inReplyTo === 'number') {
       if (inReplyTo < 1 || inReplyTo > (state.lastRequestIds.get(dest) ?? 0)) {
         state.strayReply ??= `${this.#location()} has "in_reply_to": ${inReplyTo}, but ${dest} has sent no request with that msg_id: ${printable(line)}`
@@ -176,4 +176,10 @@ export class NodeProcess implements Process<Packet> {
   #location(): string {
     return `Line ${this.#lineCount} of ${this.#context.id}'s stdout`
   }
+}
+
+function unknownAddress(field: string, name: string, { settings }: TestState): string {
+  const problem = `has a "${field}" that is not a node, client or service`
+  if (name !== 'n0') return problem
+  return `${problem} (the nodes begin at n0 only with --node-count ${settings.nodeCount})`
 }

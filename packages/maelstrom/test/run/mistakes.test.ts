@@ -60,3 +60,10 @@ test.for([
   )
   expect(state.strayReply).toEqual(said)
 })
+
+test('a program that counts its nodes from n0 is told the flag for that', async () => {
+  const { state } = await virtualRun({ ...short, nodeCount: undefined }, (_, print) =>
+    print('{"src":"n1","dest":"n0","body":{}}'),
+  )
+  expect(state.programError?.message).toContain('--node-count 5')
+})

@@ -1,7 +1,7 @@
 /** The settings of a scenario by name: for the playground's form, for `--set`, and for varying one of them. */
 import { worded } from '@lockstep/process'
 import { type Adjusted, withFittingFaults, withoutConflicts } from './adjustments.ts'
-import { checkNames } from '../faults/names.ts'
+import { absentNames } from '../faults/names.ts'
 import type { SettingValue } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
 import { checkRunnable } from '../runnable.ts'
@@ -109,8 +109,8 @@ export function checkEdit(lab: Lab, before: Scenario, after: Scenario): Scenario
   // A load and some settings are only checked when the participants are made.
   lab.processes(resolved)
   const edited = withoutAbsentees(lab, parsed)
-  const absent = checkNames(lab, edited)
-  if (absent.length > checkNames(lab, before).length) throw absent.at(-1)
+  const absent = absentNames(lab, edited)
+  if (absent.length > absentNames(lab, before).length) throw absent.at(-1)
   return edited
 }
 

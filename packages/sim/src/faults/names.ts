@@ -19,6 +19,29 @@ export function checkNames<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   scenario: Scenario<Config, Op>,
 ): readonly ScenarioError[] {
+  const unknown = unknownNames(lab, scenario)
+  for (const { error, isPlausible } of unknown) if (!isPlausible) throw error
+  return unknown.map(({ error }) => error)
+}
+
+/**
+ * Like `checkNames`, but returns every unknown target of a fault. Earlier releases skipped such faults, and their
+ * files and links must still run.
+ */
+export function absentNames(lab: Lab, scenario: Scenario): readonly ScenarioError[] {
+  return unknownNames(lab, scenario).map(({ error }) => error)
+}
+
+interface UnknownName {
+  readonly error: ScenarioError
+  /** Whether the scenario would have it with more nodes, or under other settings. */
+  readonly isPlausible: boolean
+}
+
+function unknownNames<Config, Op, Value>(
+  lab: Lab<Config, Op, Value>,
+  scenario: Scenario<Config, Op>,
+): readonly UnknownName[] {
   const { sites = {} } = scenario
   const faults = isProfile(scenario.faults) ? [] : scenario.faults
   if (faults.length === 0 && scenario.sites === undefined) return []
@@ -28,13 +51,14 @@ export function checkNames<Config, Op, Value>(
   const ids = [...new Set([...participants.map(({ id }) => id), ...added])]
   const roles = labFor(lab, resolved).roles.map((role) => `@${role}`)
   const targets = [...ids, ...roles, ...Object.keys(sites).map(siteTarget)]
-  const absent: ScenarioError[] = []
-  const check = (path: string, name: string, known: readonly string[]): void => {
+  const absent: UnknownName[] = []
+  const check = (path: string, name: string, known: readonly string[], isStrict: boolean): void => {
     if (known.includes(name)) return
     const error = new ScenarioError(path, oneOf(known), name)
     const isOfOtherGroup = lab.groups !== undefined && /^@.+-leader$/.test(name)
-    if (!isOfOtherGroup && !ids.some((id) => differInNumber(id, name))) throw error
-    absent.push(error)
+    const isPlausible = isOfOtherGroup || ids.some((id) => differInNumber(id, name))
+    if (isStrict && !isPlausible) throw error
+    absent.push({ error, isPlausible })
   }
   const nodes = participants.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
   for (const [index, fault] of faults.entries()) {
@@ -43,10 +67,10 @@ export function checkNames<Config, Op, Value>(
     if (fault.do === 'add' && !isNode(fault.node))
       throw new ScenarioError(path, `n${nodes.length + 1}`, fault.node)
     const known = fault.do === 'remove' ? [...ids.filter(isNode), ...roles] : targets
-    for (const name of namesIn(fault)) check(path, name, known)
+    for (const name of namesIn(fault)) check(path, name, known, fault.do === 'remove')
   }
   for (const [site, placed] of Object.entries(sites)) {
-    for (const id of placed) check(`sites.${site}`, id, ids)
+    for (const id of placed) check(`sites.${site}`, id, ids, true)
   }
   return absent
 }

@@ -1,4 +1,5 @@
 import { checkNames, parseScenario } from '@lockstep/sim'
+import { absentNames } from '@lockstep/sim/internal'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { exact, lab, latenciesOf, reads, rowsOf, runOf } from './exact.ts'
@@ -72,12 +73,17 @@ test.each([
   { do: 'hold', from: 'n1', to: 'site:north' },
   { do: 'swap-disk', node: 'n1', from: 'db' },
   { do: 'partition', groups: [['n1'], ['n2', 'x']] },
-])('a name that the scenario cannot have is refused, with those that it has: %j', (fault) => {
-  const scenario = { ...exact, sites, work: reads(10), faults: [{ ...fault, at: 1 }] }
-  expect(() => checkNames(lab, scenario)).toThrow(
-    /faults\[0\]: expected one of n1, n2, n3, c1.*site:west/,
-  )
-})
+])(
+  'a name that the scenario cannot have fails the check, but a saved scenario runs: %j',
+  async (fault) => {
+    const scenario = { ...exact, sites, work: reads(10), faults: [{ ...fault, at: 1 }] }
+    expect(() => checkNames(lab, scenario)).toThrow(
+      /faults\[0\]: expected one of n1, n2, n3, c1.*site:west/,
+    )
+    expect(absentNames(lab, scenario)).toMatchObject([{ path: 'faults[0]' }])
+    expect((await runOf(scenario)).verdict.is).toBe('holds')
+  },
+)
 
 test('a node beyond the last one is reported, and its scenario still runs', async () => {
   const faults = [{ do: 'crash', node: 'n4', at: 1 }]
