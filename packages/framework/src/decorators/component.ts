@@ -1,3 +1,5 @@
+import { checkOptions, option } from '@lockstep/process/async'
+import { warn } from '@lockstep/process/internal'
 import { Aspect } from '../aop/aspect.ts'
 import type { BeanType } from '../ioc/bean-type.ts'
 import { ApplicationListener } from '../ioc/context/events.ts'
@@ -22,20 +24,36 @@ const inheritable: ReadonlySet<BeanType<unknown>> = new Set([
   Lifecycle,
 ])
 
+/** The options of `Component`. */
+export interface ComponentOptions<T> extends BeanOptions<T, readonly []> {
+  /** Whether the class takes its base class's roles, such as that of a listener. By default it does, with a warning. */
+  readonly inheritsRoles?: boolean
+}
+
 /**
  * Defines a class as a bean, with the dependencies of its constructor. The compiler checks them.
  *
  * If a base class is a `Component` that `provides` a listener, an aspect, an exception resolver, an interceptor
- * or a `Lifecycle`, so does this class. No other option is inherited.
+ * or a `Lifecycle`, so does this class: see `inheritsRoles`. No other option is inherited.
  *
  * `beanOf(Class)` gives the definition to a context, and a component scan finds the class.
  */
 export function Component<P extends readonly unknown[], T>(
-  ...rest: BeanArgs<P, BeanOptions<T, readonly []>>
+  ...rest: BeanArgs<P, ComponentOptions<T>>
 ): (type: new (...dependencies: P) => T, context?: ClassDecoratorContext) => void {
+  const { inheritsRoles } = rest[1] ?? {}
+  checkOptions({ inheritsRoles }, { inheritsRoles: option.flag })
   return (type) => {
-    const own = component(type, ...rest)
-    definitions.set(type, { ...own, types: [...new Set([...own.types, ...inheritedBy(type)])] })
+    const own = component(type, ...(rest as BeanArgs<P, BeanOptions<T, readonly []>>))
+    const roles =
+      inheritsRoles === false ? [] : inheritedBy(type).filter((one) => !own.types.includes(one))
+    if (inheritsRoles === undefined && roles.length > 0) {
+      const names = roles.map(({ name }) => name).join(', ')
+      warn(
+        `${type.name} is also called as ${names}, like its base class. Set inheritsRoles to true or false in its Component`,
+      )
+    }
+    definitions.set(type, { ...own, types: [...own.types, ...roles] })
   }
 }
 

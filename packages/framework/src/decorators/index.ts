@@ -1,5 +1,5 @@
 export { annotationConfig, Autowired, PostConstruct, PreDestroy } from './members.ts'
-export { beanOf, Component } from './component.ts'
+export { beanOf, Component, type ComponentOptions } from './component.ts'
 export { Final, methodDecorator, type MethodMark, Transactional } from './method-decorator.ts'
 export {
   controllerOf,
@@ -9,5 +9,6 @@ export {
   PostMapping,
   PutMapping,
   RestController,
+  type RestControllerOptions,
   type RouteMark,
 } from './routes.ts'

@@ -1,4 +1,4 @@
-import { messageOf } from '@lockstep/process/async'
+import { checkOptions, messageOf, option } from '@lockstep/process/async'
 import { warn } from '@lockstep/process/internal'
 import { isObject } from '../aop/methods.ts'
 import type { BeanClass } from '../ioc/bean-type.ts'
@@ -35,6 +35,8 @@ if (!('metadata' in Symbol)) Reflect.set(Symbol, 'metadata', Symbol.for('Symbol.
 const routesByOwner = new WeakMap<object, readonly Route[]>()
 /** The prefix of each owner that is a controller. */
 const prefixes = new WeakMap<object, string>()
+/** What each owner that is a controller has said in `inheritsRoutes`. */
+const inheritance = new WeakMap<object, boolean | undefined>()
 const controllers = new WeakMap<object, BeanDefinition>()
 /** The subclasses of controllers that have no `RestController` of their own. */
 const heirs = new WeakMap<object, BeanDefinition>()
@@ -68,6 +70,15 @@ export const PatchMapping: Mapping = mappingOf('PATCH')
 /** Maps `DELETE` to a method of a `RestController`. */
 export const DeleteMapping: Mapping = mappingOf('DELETE')
 
+/** The options of `RestController`. */
+export interface RestControllerOptions {
+  /**
+   * Whether the class takes the routes and the prefix of the controller that it extends. By default it does, with
+   * a warning, because an interceptor that guards the base class's paths may not guard the new ones.
+   */
+  readonly inheritsRoutes?: boolean
+}
+
 /**
  * Declares a class with mapped methods, its own or inherited, as a controller. Each of their paths begins
  * with `prefix`. The mappings of an overriding method replace the inherited ones.
@@ -79,19 +90,24 @@ export const DeleteMapping: Mapping = mappingOf('DELETE')
  */
 export function RestController(
   prefix?: string,
+  options: RestControllerOptions = {},
 ): (type: BeanClass<object>, context?: ClassDecoratorContext) => void {
+  checkOptions(options, { inheritsRoutes: option.flag })
   return (type, context) => {
     const owner = context?.metadata ?? (type.prototype as object)
     prefixes.delete(owner)
+    inheritance.set(owner, options.inheritsRoutes)
     const definition = define(type, owner, prefix)
     prefixes.set(owner, prefix ?? prefixAt(owner) ?? '')
     controllers.set(type, definition)
   }
 }
 
-/** An owner and those of its base classes, the nearest first. */
-function chainOf(owner: object | null): readonly object[] {
-  return owner === null ? [] : [owner, ...chainOf(Object.getPrototypeOf(owner) as object | null)]
+/** An owner and those of its base classes, the nearest first, up to a controller that is not inherited. */
+function chainOf(owner: object | null, inherits = true): readonly object[] {
+  if (owner === null || (!inherits && prefixes.has(owner))) return []
+  const base = Object.getPrototypeOf(owner) as object | null
+  return [owner, ...chainOf(base, inherits && inheritance.get(owner) !== false)]
 }
 
 /** The prefix of the nearest controller. */
@@ -120,12 +136,9 @@ function define(
   const base = chain.findIndex((one) => prefixes.has(one))
   const own = isDeclared ? routesAt(base < 0 ? chain : chain.slice(0, base)) : []
   const effective = prefix ?? prefixAt(owner) ?? ''
-  const inherited = routesAt(chain).filter(
-    (route) => !own.includes(route) || effective !== (prefix ?? ''),
-  )
-  return controller(type, [
-    ...own.map((route) => mappingAt(prefix ?? '', route)),
-    ...inherited.flatMap((route) => {
+  const inherited = routesAt(chain)
+    .filter((route) => !own.includes(route) || effective !== (prefix ?? ''))
+    .flatMap((route) => {
       try {
         return { ...mappingAt(effective, route), isInherited: true }
       } catch (error) {
@@ -135,8 +148,14 @@ function define(
         )
         return []
       }
-    }),
-  ])
+    })
+  if (inherited.length > 0 && !(isDeclared && inheritance.get(owner) === true)) {
+    const routes = inherited.map(({ method, pattern }) => `${method} ${pattern.text}`).join(', ')
+    warn(
+      `${type.name} inherits ${routes}. Check that your interceptors guard these paths, and give it a RestController with inheritsRoutes set to true or false`,
+    )
+  }
+  return controller(type, [...own.map((route) => mappingAt(prefix ?? '', route)), ...inherited])
 }
 
 function mappingAt(

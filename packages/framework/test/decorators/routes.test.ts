@@ -88,6 +88,7 @@ describe.each(Object.entries(styles))('with %s decorators', (_style, decorate) =
     const all = await Promise.all(paths.map((path) => ask(`GET ${path}`)))
     return all.map(({ status, body }) => (status === 200 ? body : status))
   }
+  const aboutConflicts = (heard) => heard.filter((text) => !text.includes('inheritsRoutes'))
   const beansOf = (types) => types.flatMap((type) => [component(type), controllerOf(type)])
 
   test.each([
@@ -106,14 +107,14 @@ describe.each(Object.entries(styles))('with %s decorators', (_style, decorate) =
     const heard = warnings()
     const beans = beansOf(family('/base', subclass).toReversed())
     expect(await replies(beans, Object.keys(expected))).toEqual(Object.values(expected))
-    expect(heard).toEqual([])
+    expect(aboutConflicts(heard)).toEqual([])
   })
 
   test('of two subclasses that inherit one route, the first serves it with a warning', async () => {
     const heard = warnings()
     const beans = beansOf(family('/base', [], [{}, null]).slice(1))
     expect(await replies(beans, ['/base/list'])).toEqual(['Sub0 list'])
-    expect(heard).toEqual([expect.stringContaining('Sub1')])
+    expect(aboutConflicts(heard)).toEqual([expect.stringContaining('Sub1')])
   })
 
   test("a subclass's own pattern keeps the path of an inherited route, with one warning", async () => {
@@ -121,7 +122,7 @@ describe.each(Object.entries(styles))('with %s decorators', (_style, decorate) =
     const beans = beansOf(family('/base', [{ own: '/{name}' }, '/sub']))
     const paths = ['/sub/list', '/sub/list', '/base/list']
     expect(await replies(beans, paths)).toEqual(['Sub0 own', 'Sub0 own', 'Base list'])
-    expect(heard).toEqual([expect.stringContaining('/sub/list')])
+    expect(aboutConflicts(heard)).toEqual([expect.stringContaining('/sub/list')])
     const again = beansOf(family('/base', [{ own: '/{name}', list: '/list' }, '/sub']))
     expect(await replies(again, ['/sub/list'])).toEqual(['Sub0 list'])
   })
@@ -139,7 +140,7 @@ describe.each(Object.entries(styles))('with %s decorators', (_style, decorate) =
       404,
       'd',
     ])
-    expect(heard).toEqual([expect.stringContaining('Sub0')])
+    expect(aboutConflicts(heard)).toEqual([expect.stringContaining('Sub0')])
   })
 
   test('a scan finds the subclasses that are components', async () => {
