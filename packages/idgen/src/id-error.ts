@@ -40,6 +40,9 @@ const kinds: Readonly<Record<IdErrorCode, ErrorKind>> = {
   'invalid-option': 'invalid',
 }
 
+/** Every `IdErrorCode`, for example to start a counter for each at 0. */
+export const idErrorCodes: readonly IdErrorCode[] = Object.keys(kinds) as IdErrorCode[]
+
 /** Optional details of an `IdError`. */
 export interface IdErrorDetails {
   /** The number of milliseconds after which another attempt can succeed. */

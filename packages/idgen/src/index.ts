@@ -8,7 +8,7 @@ export {
 } from '@lockstep/process'
 export { batchMax, type IdGenerator, type NextOptions, type SyncIdGenerator } from './generator.ts'
 export type { HighWaterMark, LayoutHistory } from './high-water-mark.ts'
-export { IdError, type IdErrorCode, type IdErrorDetails } from './id-error.ts'
+export { IdError, type IdErrorCode, idErrorCodes, type IdErrorDetails } from './id-error.ts'
 export type { IdObserver, WaitReason } from './observer.ts'
 export { ulid, uuidv4, uuidv7 } from './shared-generators.ts'
 export type { SqlStoreOptions } from './sql/statement.ts'

@@ -2,7 +2,7 @@ import type { Milliseconds } from '@lockstep/process'
 import { guardedObserver } from '@lockstep/process/async'
 import { reportTo } from '@lockstep/process/internal'
 import type { Observer } from '@lockstep/process/observe'
-import type { IdErrorCode } from './id-error.ts'
+import { type IdErrorCode, idErrorCodes } from './id-error.ts'
 
 /** Why a caller had to wait. */
 export type WaitReason = Extract<IdErrorCode, 'clock-behind' | 'exhausted' | 'unavailable'>
@@ -49,6 +49,8 @@ export function guardedIdObserver(observer: IdObserver | undefined): IdObserver 
   ])
   const report = reportTo(observer, 'idgen')
   if (report === undefined) return hooks
+  for (const outcome of idErrorCodes) report.declare('refused', { outcome, hasError: false })
+  report.declare('turned-back', { hasError: false })
   // `LeasedWorker` reports the events of leases.
   return {
     ...hooks,

@@ -3,7 +3,8 @@ export { onAbort } from './async/abort-listeners.ts'
 export { errorKinds } from './async/errors.ts'
 export { KeyedSemaphore } from './async/keyed-semaphore.ts'
 export { isOneEditApart } from './async/misspelling.ts'
-export { warn } from './async/observer.ts'
+export { warn, warnOnce } from './async/observer.ts'
+export { lenient } from './async/options.ts'
 export {
   type AmbientTransaction,
   type AsyncVariable,
@@ -19,7 +20,7 @@ export { exactJsonOf, parseExactJson } from './exact-json.ts'
 export { clipped, clippedToFit, counted } from './format.ts'
 export { Outage, Outages } from './observe/outage.ts'
 export { observerRule, type Report, reportTo } from './observe/report.ts'
-export { failSpan, inSpan, tracedIn, tracerRule } from './observe/tracing.ts'
+export { failSpan, inSpan, isTracer, tracedIn, tracerRule } from './observe/tracing.ts'
 export { platform } from './platform.ts'
 export { drawAt, streamSeed } from './random-stream.ts'
 export { entriesOf } from './recovered-entries.ts'

@@ -68,6 +68,8 @@ export class LeasedWorker implements WorkerLease {
     this.#rules = rules
     this.#heldUntilMs = heldUntilMs
     this.#report = reportTo(observer, 'idgen', { workerId: lease.workerId })
+    this.#report?.declare('lease-lost', { hasError: false })
+    this.#report?.declare('lease-failed')
     this.#renewals = monitorOf({ observer, clock }, 'renewal')
     this.#report?.('leased', 'debug')
     this.ended = this.#maintainLease()

@@ -1,5 +1,5 @@
 import type { Clock } from '@lockstep/process'
-import { failSpan, inSpan, type Report, tracedIn } from '@lockstep/process/internal'
+import { failSpan, inSpan, isTracer, type Report, tracedIn } from '@lockstep/process/internal'
 import type { Span, Tracer } from '@lockstep/process/observe'
 import type { HeldLock } from './held-lock.ts'
 import { LockError } from './lock-error.ts'
@@ -16,6 +16,7 @@ export class LockEvents {
     this.#report = report
     this.#tracer = tracer
     this.#clock = clock
+    for (const name of ['acquire-failed', 'lost']) report?.declare(name)
   }
 
   async acquiring<Held extends HeldLock | undefined>(
@@ -51,7 +52,7 @@ export class LockEvents {
       })
       return use()
     }
-    if (this.#tracer === undefined) return hold()
+    if (!isTracer(this.#tracer)) return hold()
     return inSpan(this.#tracer, 'lock', 'hold', { resource, token: String(token) }, hold)
   }
 }

@@ -77,6 +77,7 @@ export class Election {
     this.#pollMs = lookMs
     this.#clock = clock
     this.#report = reportTo(options.observer, 'lock', { resource: name })
+    this.#report?.declare('deposed')
     this.#outage = this.#report && new Outage(this.#report, 'election', clock)
   }
 

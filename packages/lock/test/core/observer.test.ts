@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { Tracer } from '@lockstep/process/observe'
 import { expect, test } from 'vitest'
+import { warnings } from '../../../../test/warnings.ts'
 import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { RecordingObserver } from '../../../process/test/observe/recording-observer.ts'
 import { Election, storedLocks } from '../../src/index.ts'
@@ -93,4 +94,14 @@ test('a candidate reports its loss, and leads again after an outage that outlast
   await time.run(2_000)
   expect((await campaign).isLeading()).toBe(true)
   expect(observer.logged).toEqual(['deposed', 'election-failed', 'election-resumed', 'elected'])
+})
+
+test("locks take the shared settings that 0.2.0 ignored, such as a coordinator's callbacks", async () => {
+  const heard = warnings()
+  const clock = new VirtualTime()
+  const shared: object = { observer: { decided: () => undefined }, tracer: 'zipkin' }
+  const locks = storedLocks({ store: new MemoryLockStore(clock), clock, ...shared })
+  const holding = locks.using('tea', async () => 'held')
+  await clock.run(1_000)
+  expect([await holding, heard.length]).toEqual(['held', 2])
 })

@@ -8,7 +8,7 @@ export type ErrorKind =
   | 'unavailable'
   /** A queue, a quota or a sequence is full. */
   | 'exhausted'
-  /** The call conflicts with another caller or the current state. */
+  /** The call conflicts with another caller or the current state. `isRetryableConflict` tells them apart. */
   | 'conflict'
   /** The requested object does not exist. */
   | 'not-found'

@@ -1,5 +1,6 @@
 /** Building blocks of all asynchronous library code: errors, options, deadlines, backoff, semaphores and observers. */
 export { type BackoffOptions, backoffMs } from './backoff.ts'
+export { isRetryableConflict } from './conflict.ts'
 export { Deadline, type DeadlineOptions, endsWithin, withDeadline } from './deadline.ts'
 export {
   type ErrorDetails,

@@ -8,6 +8,17 @@ export function warn(message: string): void {
   else node.emitWarning(message, 'LockstepWarning')
 }
 
+const warned = new Set<string>()
+const warnedMax = 1_000
+
+/** Like `warn`, for code that runs often. A message is repeated only after a thousand others. */
+export function warnOnce(message: string): void {
+  if (warned.has(message)) return
+  if (warned.size === warnedMax) warned.clear()
+  warned.add(message)
+  warn(message)
+}
+
 /**
  * Wraps a callback that only observes, so that it cannot change an outcome. If it throws or rejects, the
  * first such error becomes a warning, and the callback is still called for later events.

@@ -1,9 +1,22 @@
 import { InvalidOptionError } from './errors.ts'
 import { isMisspelling } from './misspelling.ts'
+import { warnOnce } from './observer.ts'
 import type { OptionRule } from './option-rules.ts'
 
 /** A rule for each option, so that the type checker notices an option without one. */
 export type OptionRules<Options> = { readonly [Name in keyof Options]-?: OptionRule }
+
+const lenientRules = new WeakSet<OptionRule>()
+
+/**
+ * The rule for an option that an earlier release did not know, and so ignored. Its programs must keep working, so
+ * a wrong value or a similar name causes only a warning. The option's reader must ignore a wrong value.
+ */
+export function lenient(rule: OptionRule): OptionRule {
+  const marked: OptionRule = (value) => rule(value)
+  lenientRules.add(marked)
+  return marked
+}
 
 /**
  * Checks options before anything starts. `createError` makes the package's own error.
@@ -38,19 +51,30 @@ export function mistakeIn(
     const suggestion = Object.keys(rules).find(
       (known) => Reflect.get(options, known) === undefined && isMisspelling(name, known),
     )
-    if (suggestion !== undefined) return `there is no option ${name}: did you mean ${suggestion}?`
+    if (suggestion === undefined) continue
+    if (!isLenient(rules[suggestion]))
+      return `there is no option ${name}: did you mean ${suggestion}?`
+    warnOnce(`the option ${name} has no effect: did you mean ${suggestion}?`)
   }
   for (const name in rules) {
     const value: unknown = Reflect.get(options, name)
     const expected = rules[name]?.(value)
-    if (expected !== undefined) return `${name} must be ${expected}, not ${describeValue(value)}`
+    if (expected === undefined) continue
+    const problem = `must be ${expected}, not ${describeValue(value)}`
+    if (!isLenient(rules[name])) return `${name} ${problem}`
+    warnOnce(`the option ${name} has no effect: it ${problem}`)
   }
   return undefined
 }
 
+function isLenient(rule: OptionRule | undefined): boolean {
+  return rule !== undefined && lenientRules.has(rule)
+}
+
 /** Long strings and objects are not repeated, because they may hold a password. */
 function describeValue(value: unknown): string {
-  if (typeof value === 'string') return value.length > 12 ? 'a string' : JSON.stringify(value)
+  if (typeof value === 'string')
+    return value.length > 12 ? `this string of ${value.length} characters` : JSON.stringify(value)
   if (typeof value === 'function') return 'a function'
   if (typeof value === 'bigint') return `${value}n`
   if (Array.isArray(value)) return `an array of ${value.length}`

@@ -1,8 +1,7 @@
 import { guarded } from '../async/observer.ts'
 import { option } from '../async/option-rules.ts'
 import { checkOptions } from '../async/options.ts'
-import type { ObservedEvent, Observer } from './observer.ts'
-import { observerRule } from './report.ts'
+import type { DeclaredEvent, ObservedEvent, Observer } from './observer.ts'
 
 /**
  * An observer that passes each event to all of these, in order. One that throws does not stop the others.
@@ -11,12 +10,20 @@ import { observerRule } from './report.ts'
  */
 export function allObservers(...observers: readonly Observer[]): Observer {
   const receivers = observers.map((observer) => {
-    checkOptions({ observer }, { observer: option.required(observerRule) })
-    return guarded('observer.onEvent', (event: ObservedEvent) => observer.onEvent(event))
+    checkOptions({ observer }, { observer: option.required(option.having('onEvent')) })
+    return {
+      onEvent: guarded('observer.onEvent', (event: ObservedEvent) => observer.onEvent(event)),
+      onDeclare: guarded('observer.onDeclare', (event: DeclaredEvent) =>
+        observer.onDeclare?.(event),
+      ),
+    }
   })
   return {
     onEvent: (event) => {
-      for (const receive of receivers) receive(event)
+      for (const { onEvent } of receivers) onEvent(event)
+    },
+    onDeclare: (event) => {
+      for (const { onDeclare } of receivers) onDeclare(event)
     },
   }
 }

@@ -2,5 +2,5 @@
 export { allObservers } from './all-observers.ts'
 export { type Logger, logObserver } from './log-observer.ts'
 export { type MetricsObserver, metricsObserver } from './metrics-observer.ts'
-export type { EventFields, EventLevel, ObservedEvent, Observer } from './observer.ts'
+export type { DeclaredEvent, EventFields, EventLevel, ObservedEvent, Observer } from './observer.ts'
 export type { Span, Tracer } from './tracing.ts'

@@ -1,12 +1,14 @@
 /** Writes Prometheus's text format itself, because `prom-client` needs Node and this package has no dependency. */
-import { LockstepError } from '../async/errors.ts'
-import type { ObservedEvent, Observer } from './observer.ts'
+import { errorKinds, LockstepError } from '../async/errors.ts'
+import type { DeclaredEvent, ObservedEvent, Observer } from './observer.ts'
 
 /** An observer that counts events. */
 export interface MetricsObserver extends Observer {
   /** The current values, in Prometheus's text format. Serve them as `text/plain; version=0.0.4`. */
   text(): string
 }
+
+type EventLabels = Omit<DeclaredEvent, 'hasError'>
 
 /** The events with the same name and labels. */
 interface Series {
@@ -22,6 +24,7 @@ interface Series {
 
 const bucketSeconds = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 60]
 const seriesMax = 1_000
+const declaredMax = 2_000
 const labelLengthMax = 64
 const overflow: ObservedEvent = { library: 'metrics', name: 'dropped', level: 'debug' }
 
@@ -31,31 +34,60 @@ const overflow: ObservedEvent = { library: 'metrics', name: 'dropped', level: 'd
  *
  * The labels are `service`, `outcome`, the error's `kind`, and the `resource` of a transaction. Ids and the names of
  * locks never become labels. Events beyond 1,000 series count as `lockstep_metrics_dropped_total`.
+ *
+ * Up to 2,000 further series are declared failures. They start at 0, or Prometheus's `increase` would miss the first.
  */
 export function metricsObserver(): MetricsObserver {
   const all = new Map<string, Series>()
+  let declared = 0
   const record = (event: ObservedEvent): void => {
-    const labels = labelsOf(event)
-    const key = `${event.library} ${event.name} ${labels.join()}`
+    const labels = labelsOf(event, kindOf(event.error))
+    const key = keyOf(event, labels)
     let series = all.get(key)
     if (series === undefined) {
-      if (all.size >= seriesMax && event !== overflow) return record(overflow)
+      if (all.size - declared >= seriesMax && event !== overflow) return record(overflow)
       series = newSeries(event, labels)
       all.set(key, series)
     }
     add(series, event)
   }
-  return { onEvent: record, text: () => textOf([...all.values()]) }
+  const declare = (event: EventLabels, kind?: string): void => {
+    const labels = labelsOf(event, kind)
+    const key = keyOf(event, labels)
+    if (all.has(key) || declared >= declaredMax) return
+    all.set(key, newSeries(event, labels))
+    declared++
+  }
+  return {
+    onEvent: record,
+    onDeclare: (event) => {
+      declare(overflow)
+      if (event.hasError) for (const kind of [...errorKinds, 'other']) declare(event, kind)
+      else declare(event)
+    },
+    text: () => textOf([...all.values()]),
+  }
 }
 
-function labelsOf({ library, service, resource, outcome, error }: ObservedEvent): string[] {
+function keyOf({ library, name }: EventLabels, labels: readonly string[]): string {
+  return `${library} ${name} ${labels.join()}`
+}
+
+function kindOf(error: unknown): string | undefined {
+  if (error === undefined) return undefined
+  return error instanceof LockstepError ? error.kind : 'other'
+}
+
+function labelsOf(
+  { library, service, resource, outcome }: EventLabels,
+  kind: string | undefined,
+): string[] {
   const labels: string[] = []
   if (service !== undefined) labels.push(label('service', service))
   // Only these resources are named by a configuration. The others may be named by requests.
   if (resource !== undefined && library === 'tx') labels.push(label('resource', resource))
   if (outcome !== undefined) labels.push(label('outcome', outcome))
-  if (error !== undefined)
-    labels.push(label('kind', error instanceof LockstepError ? error.kind : 'other'))
+  if (kind !== undefined) labels.push(label('kind', kind))
   return labels
 }
 
@@ -63,7 +95,7 @@ function label(name: string, value: string): string {
   return `${name}="${value.slice(0, labelLengthMax).replace(/[^\w.-]/g, '_')}"`
 }
 
-function newSeries({ library, name }: ObservedEvent, labels: readonly string[]): Series {
+function newSeries({ library, name }: EventLabels, labels: readonly string[]): Series {
   const word = (text: string): string => text.slice(0, labelLengthMax).replace(/\W/g, '_')
   return {
     family: `lockstep_${word(library)}_${word(name)}`,

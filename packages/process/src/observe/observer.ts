@@ -44,8 +44,17 @@ export interface ObservedEvent extends EventFields {
   readonly level: EventLevel
 }
 
+/** A failure that a library may report later, with the fields that are known in advance. */
+export interface DeclaredEvent
+  extends Pick<ObservedEvent, 'library' | 'name' | 'service' | 'resource' | 'outcome'> {
+  /** Whether the event will have an `error`. */
+  readonly hasError: boolean
+}
+
 /** Receives the events of any library that takes it as its option `observer`. */
 export interface Observer {
   /** Is called synchronously, and must return quickly. Its errors cannot change an outcome. */
   onEvent(event: ObservedEvent): void
+  /** Is called when a library starts, maybe more than once for an event, so that a counter can start at 0. */
+  onDeclare?(event: DeclaredEvent): void
 }

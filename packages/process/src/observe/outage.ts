@@ -34,6 +34,7 @@ export class Outage {
     this.#activity = activity
     this.#clock = clock
     this.#fields = fields
+    report.declare(`${activity}-failed`, fields)
   }
 
   failed(error: unknown, fields?: EventFields): void {
@@ -67,8 +68,16 @@ export class Outages {
   readonly #all = new Map<string, Outage>()
   readonly #create: (resource: string) => Outage
 
-  constructor(report: Report, activity: string, clock: Pick<Clock, 'elapsed'>) {
+  /** `resources` are those that are known in advance. */
+  constructor(
+    report: Report,
+    activity: string,
+    clock: Pick<Clock, 'elapsed'>,
+    resources?: Iterable<string>,
+  ) {
     this.#create = (resource) => new Outage(report, activity, clock, { resource })
+    if (resources === undefined) report.declare(`${activity}-failed`)
+    else for (const resource of resources) this.of(resource)
   }
 
   of(resource: string): Outage {

@@ -1,11 +1,19 @@
 import { guarded } from '../async/observer.ts'
 import { option, type OptionRule } from '../async/option-rules.ts'
-import type { EventFields, EventLevel, Observer } from './observer.ts'
+import { lenient } from '../async/options.ts'
+import type { DeclaredEvent, EventFields, EventLevel, Observer } from './observer.ts'
 
 /** Sends one event of a library to its observer. Never throws. */
-export type Report = (name: string, level: EventLevel, fields?: EventFields) => void
+export interface Report {
+  (name: string, level: EventLevel, fields?: EventFields): void
+  /** Announces a failure that may be reported later. By default it has an error. */
+  declare(
+    name: string,
+    fields?: Partial<Pick<DeclaredEvent, 'resource' | 'outcome' | 'hasError'>>,
+  ): void
+}
 
-export const observerRule: OptionRule = option.having('onEvent')
+export const observerRule: OptionRule = lenient(option.having('onEvent'))
 
 /**
  * The function with which a library reports its events, each with the `common` fields. It is `undefined` if
@@ -17,7 +25,11 @@ export function reportTo(
   common?: EventFields,
 ): Report | undefined {
   if (observer?.onEvent === undefined) return undefined
-  return guarded('observer.onEvent', (name, level, fields?) =>
+  const report = guarded<Parameters<Report>>('observer.onEvent', (name, level, fields) =>
     observer.onEvent?.({ library, name, level, ...common, ...fields }),
   )
+  const declare: Report['declare'] = guarded('observer.onDeclare', (name, fields?) =>
+    observer.onDeclare?.({ library, name, hasError: true, ...common, ...fields }),
+  )
+  return Object.assign(report, { declare })
 }

@@ -1,5 +1,6 @@
-import { LockstepError, messageOf } from '../async/errors.ts'
+import { messageOf } from '../async/errors.ts'
 import { option, type OptionRule } from '../async/option-rules.ts'
+import { lenient } from '../async/options.ts'
 
 /** The methods of a `Span` of OpenTelemetry that the libraries use. */
 export interface Span {
@@ -23,10 +24,16 @@ type Traced = <Value>(
   work: () => Promise<Value>,
 ) => Promise<Value>
 
-export const tracerRule: OptionRule = option.having('startActiveSpan')
+export const tracerRule: OptionRule = lenient(option.having('startActiveSpan'))
+
+/** Whether the option `tracer` was given, and is valid. */
+export function isTracer(tracer: Tracer | undefined): tracer is Tracer {
+  return typeof tracer?.startActiveSpan === 'function'
+}
 
 /** `SpanStatusCode.ERROR` of OpenTelemetry. */
 const errorStatus = 2
+const typeLengthMax = 64
 
 /** Runs work in a span that the work must end. The name and the attributes get the prefix `lockstep.LIBRARY.`. */
 export function inSpan<Value>(
@@ -44,14 +51,16 @@ export function inSpan<Value>(
 }
 
 export function failSpan(span: Span, error: unknown): void {
-  span.setAttribute('error.type', error instanceof LockstepError ? error.code : '_OTHER')
+  const { code } = Object(error) as { readonly code?: unknown }
+  const type = typeof code === 'string' || typeof code === 'number' ? String(code) : ''
+  span.setAttribute('error.type', type.slice(0, typeLengthMax) || '_OTHER')
   span.setStatus({ code: errorStatus, message: messageOf(error) })
 }
 
 /** The function with which a library traces its operations. */
 export function tracedIn(library: string): Traced {
   return (tracer, name, attributes, work) => {
-    if (tracer === undefined) return work()
+    if (!isTracer(tracer)) return work()
     return inSpan(tracer, library, name, attributes, async (span) => {
       try {
         return await work()

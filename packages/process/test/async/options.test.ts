@@ -51,7 +51,10 @@ test.for([
   [{ factor: Number.NaN }, 'factor must be a number of at least 0, not NaN'],
   [{ waitMs: '5' }, 'waitMs must be a number of milliseconds of at least 0, not "5"'],
   [{ mode: 'XA' }, 'mode must be one of "xa", "at", not "XA"'],
-  [{ clock: 'redis://:secret@host' }, 'clock must be an object with sleep(), not a string'],
+  [
+    { clock: 'redis://:secret@host' },
+    'clock must be an object with sleep(), not this string of 20 characters',
+  ],
   [{ nodes: [] }, 'nodes must be an array with at least one item, not an array of 0'],
   [undefined, 'the options must be an object, not undefined'],
 ])('%j is refused', ([options, message]) => expect(refusalOf(options)).toBe(message))

@@ -1,15 +1,17 @@
 import { expect, test } from 'vitest'
+import type { ObservedEvent } from '../../src/observe/observer.ts'
 import { Outage } from '../../src/observe/outage.ts'
+import { reportTo } from '../../src/observe/report.ts'
 
 /** Makes one attempt each second. Returns the events that a log would show. */
 function logOf(seconds: number, fails: (second: number) => boolean): string[] {
   const log: string[] = []
   let second = 0
-  const outage = new Outage(
-    (name, level, fields) => level !== 'debug' && log.push(`${second} ${name} ${fields?.failures}`),
-    'scan',
-    { elapsed: () => second * 1_000 },
-  )
+  const onEvent = ({ name, level, failures }: ObservedEvent) =>
+    level !== 'debug' && log.push(`${second} ${name} ${failures}`)
+  const outage = new Outage(reportTo({ onEvent }, 'test'), 'scan', {
+    elapsed: () => second * 1_000,
+  })
   for (; second < seconds; second++) {
     if (fails(second)) outage.failed(new Error('down'))
     else outage.succeeded()

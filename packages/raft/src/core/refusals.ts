@@ -1,16 +1,19 @@
 import type { MarkContext } from './marks.ts'
 
+export const refusalReasons = [
+  'malformed',
+  'not a member',
+  'of another cluster',
+  'of an older version',
+  'a leap in terms',
+  'a second leader of the term',
+  'answers a message that was never sent',
+  'contradicts a committed entry',
+  'a damaged snapshot',
+] as const
+
 /** Why a message was refused. */
-export type Refusal =
-  | 'malformed'
-  | 'not a member'
-  | 'of another cluster'
-  | 'of an older version'
-  | 'a leap in terms'
-  | 'a second leader of the term'
-  | 'answers a message that was never sent'
-  | 'contradicts a committed entry'
-  | 'a damaged snapshot'
+export type Refusal = (typeof refusalReasons)[number]
 
 /** Counts rejected messages by reason. Input from peers never throws. */
 export class Refusals {

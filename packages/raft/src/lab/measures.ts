@@ -1,5 +1,6 @@
 import type { Measure, Measures } from '@lockstep/sim'
 import { gauge } from '@lockstep/sim/internal'
+import { refusalReasons } from '../core/refusals.ts'
 import type { Role } from '../core/node-state.ts'
 import type { StoreView } from '../store/view.ts'
 
@@ -44,12 +45,12 @@ export function measuresOf(untyped: unknown): Measures {
       gauge('raft_log_bytes', 'About how many bytes the log takes in memory.', view.bytes.log),
       gauge('raft_sessions', 'Sessions of clients.', view.sessions),
       gauge('raft_open_requests', 'Requests that wait for their response.', view.openRequests),
-      ...Object.entries(view.refused).map(
-        ([reason, value]): Measure => ({
+      ...refusalReasons.map(
+        (reason): Measure => ({
           name: 'raft_refused_messages_total',
           text: 'Messages that were refused, by reason.',
           type: 'counter',
-          value,
+          value: view.refused[reason] ?? 0,
           labels: { reason },
         }),
       ),

@@ -1,9 +1,12 @@
 /** The metrics of an id service for Prometheus. */
-import type { IdObserver } from '@lockstep/idgen'
+import { idErrorCodes, type IdObserver } from '@lockstep/idgen'
 import { Counter, collectDefaultMetrics, Histogram, Registry } from 'prom-client'
 
+const idKinds = ['segment', 'snowflake'] as const
+const failureStatuses = ['400', '403', '404', '405', '410', '429', '500', '503']
+
 /** The kinds of ids that are served. */
-export type IdKind = 'segment' | 'snowflake'
+export type IdKind = (typeof idKinds)[number]
 
 /**
  * A load takes a millisecond from a database on the same machine, and seconds from one that is
@@ -42,6 +45,10 @@ export class IdMetrics {
 
   constructor() {
     collectDefaultMetrics({ register: this.#registry })
+    // Prometheus's `increase` misses the first failure of a counter that does not start at 0.
+    for (const status of failureStatuses) this.#requests.inc({ status }, 0)
+    for (const kind of idKinds)
+      for (const code of idErrorCodes) this.#refused.inc({ kind, code }, 0)
   }
 
   /** The media type of the text. */
