@@ -1,4 +1,5 @@
 import { Cancellation, type Signal } from '@lockstep/process'
+import { captureContext } from '@lockstep/process/internal'
 import type { Coordinator } from './core/coordinator.ts'
 import { asCurrent, type CurrentTransaction } from './core/current.ts'
 import { runOptionRules, type RunOptions } from './core/coordinator-options.ts'
@@ -15,12 +16,13 @@ type End = (commits: boolean, cause?: unknown) => Promise<unknown>
  * A coordinator as the `TransactionManager` of `@lockstep/framework/transactions`.
  *
  * A transactional method then changes several databases, or none. There are no savepoints, so `nested`
- * work is refused.
+ * work is refused. A write in read-only work causes a warning, unless the options have `enforcesReadOnly`.
  */
 export class GlobalTransactionManager<All extends Resources, In extends Mode = 'xa'> {
   readonly #coordinator: Coordinator<All>
   readonly #options: RunOptions<In>
   readonly #ends = new WeakMap<GlobalTransaction<All, In>, End>()
+  readonly #contexts = new WeakMap<object, ReturnType<typeof captureContext>>()
 
   /** The options are the defaults of every transaction. The signal holds beside a method's own. */
   constructor(coordinator: Coordinator<All>, options: RunOptions<In> = {}) {
@@ -31,7 +33,7 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
 
   /** Begins a transaction. Its time limit runs from now on. @throws {TxError} */
   begin(own: RunOptions = {}): Promise<GlobalTransaction<All, In>> {
-    const signals = [this.#options.signal, own.signal].filter((signal) => signal !== undefined)
+    const signals = [this.#options.signal, own.signal].flatMap((signal) => signal ?? [])
     const either = signals.length === 2 ? eitherOf(signals) : undefined
     const isReadOnly = own.isReadOnly === true || this.#options.isReadOnly === true
     const options = {
@@ -43,6 +45,7 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
     return new Promise((resolve, reject) => {
       // For the coordinator, the work lasts until `commit` or `rollback` is called.
       const work = async (transaction: GlobalTransaction<All, In>): Promise<void> => {
+        this.#contexts.set(transaction, captureContext())
         const [commits, cause] = await new Promise<Parameters<End>>((decide) => {
           this.#ends.set(transaction, (...decision) => {
             decide(decision)
@@ -86,6 +89,13 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
     work: () => Promise<Value>,
   ): Promise<Value> {
     return asCurrent(transaction as CurrentTransaction | undefined, work)
+  }
+
+  /** Continues in the async context that the coordinator gives its work, where the transaction's span is active. @internal */
+  inContextOf<Value>(transaction: GlobalTransaction<All, In>, work: () => Value): Value {
+    const enter = this.#contexts.get(transaction)
+    this.#contexts.delete(transaction)
+    return enter === undefined ? work() : enter(work)
   }
 
   /** Whether transactional methods join a transaction that they find, such as that of `coordinator.run`. @internal */

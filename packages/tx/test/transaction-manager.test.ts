@@ -2,7 +2,8 @@ import { Aspect, autoProxyCreator } from '@lockstep/framework/aop'
 import { ApplicationContext, component, existing } from '@lockstep/framework/ioc'
 import { transactional, transactionAspect, Transactions } from '@lockstep/framework/transactions'
 import { expect, onTestFinished, test } from 'vitest'
-import { Coordinator, type RunOptions } from '../src/index.ts'
+import { warnings } from '../../../test/warnings.ts'
+import { Coordinator, type RunOptions, TxError } from '../src/index.ts'
 import { GlobalTransactionManager } from '../src/transaction-manager.ts'
 import { type Behaviour, MemoryLog, MemoryResource } from './memory-resource.ts'
 
@@ -62,4 +63,32 @@ test('the caller hears of a transaction that was aborted, and of a closed coordi
   await coordinator.close()
   await expect(bank.transfer()).rejects.toMatchObject({ code: 'closed' })
   expect(commits()).toEqual([0, 0])
+})
+
+test('read-only work that writes commits, with one warning for each resource', async () => {
+  const heard = warnings()
+  const { bank, transactions, commits } = await opened()
+  for (let run = 0; run < 2; run++)
+    await transactions.run(() => bank.transfer(), { isReadOnly: true })
+  expect([commits(), heard.length]).toEqual([[2, 2], 2])
+})
+
+test.for([{ timeout: 5 }, { readOnly: true }, { mode: 'XA' }, { signal: null }])(
+  'a coordinator runs with the options %j, as in 0.2.0',
+  async (options) => {
+    warnings()
+    const { bank, coordinator, commits } = await opened()
+    await coordinator.run(() => bank.transfer(), options as never)
+    expect(commits()).toEqual([1, 1])
+  },
+)
+
+test('a conflict in the prepare phase is retried in a new transaction', async () => {
+  const failing = new Set(['prepare'])
+  const before = (request: string): void => {
+    if (failing.delete(request)) throw new TxError('row-locked', 'locked')
+  }
+  const { bank, transactions, commits } = await opened({ before })
+  await transactions.run(() => bank.transfer(), { retries: 1 })
+  expect(commits()).toEqual([1, 1])
 })

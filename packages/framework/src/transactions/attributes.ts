@@ -1,5 +1,6 @@
 import type { Milliseconds, Signal } from '@lockstep/process'
-import { checkOptions, InvalidOptionError, option, type OptionRules } from '@lockstep/process/async'
+import { checkOptions, option, type OptionRules } from '@lockstep/process/async'
+import { lenient, warnOnce } from '@lockstep/process/internal'
 import { type Isolation, isolations } from './isolation.ts'
 import { actions, type Propagation } from './propagation.ts'
 
@@ -10,7 +11,7 @@ export type TransactionMode = 'xa' | 'at' | 'tcc' | 'saga'
 export interface TransactionAttributes {
   /** `required` by default. */
   readonly propagation?: Propagation
-  /** Whether a new transaction only reads, and refuses writes. False by default. */
+  /** Whether a new transaction only reads. A local one refuses writes, and a global one with `enforcesReadOnly`. */
   readonly isReadOnly?: boolean
   /** Default: the database's. Work cannot join a transaction that did not request at least this level. */
   readonly isolation?: Isolation
@@ -28,6 +29,12 @@ export interface TransactionAttributes {
    * method, give a function of its arguments, such as `(order, lock) => lock.signal`.
    */
   readonly signal?: Signal | ((...parameters: never[]) => Signal | undefined)
+  /**
+   * How often the work is run again, up to 100 times, after its transaction has rolled back with an error that
+   * `isRetryableConflict` accepts. `timeoutMs` and `signal` cover all attempts and the backoff between them. Work
+   * that joins a transaction leaves this to the work that began it. Default: 0.
+   */
+  readonly retries?: number
 }
 
 const signalRule = option.having('addEventListener')
@@ -37,9 +44,10 @@ const rules: OptionRules<TransactionAttributes> = {
   isReadOnly: option.flag,
   isolation: option.oneOf(...isolations),
   undoes: option.callback,
-  mode: option.oneOf('xa', 'at', 'tcc', 'saga'),
-  timeoutMs: option.duration(),
-  signal: (value) => (typeof value === 'function' ? undefined : signalRule(value)),
+  mode: lenient(option.oneOf('xa', 'at', 'tcc', 'saga')),
+  timeoutMs: lenient(option.duration()),
+  signal: lenient((value) => (typeof value === 'function' ? undefined : signalRule(value))),
+  retries: lenient(option.count({ min: 0, max: 100 })),
 }
 
 /** The attributes of Spring and Seata whose names resemble none of ours. */
@@ -53,20 +61,29 @@ const replacements: ReadonlyMap<string, string> = new Map([
   ['transactionManager', 'an aspect with a pointcut of its own'],
 ])
 
-/** @throws {InvalidOptionError} also for an attribute that could have no effect. */
-export function checkAttributes(attributes: TransactionAttributes): void {
+/** The attributes with lenient rules. Each needs a transaction. */
+const lenientNames = ['mode', 'timeoutMs', 'signal', 'retries'] as const
+
+/**
+ * Returns the attributes without wrong values. One that has no effect causes a warning.
+ *
+ * @throws {InvalidOptionError}
+ */
+export function checkAttributes(attributes: TransactionAttributes): TransactionAttributes {
   checkOptions(attributes, rules)
   for (const name in attributes) {
     const ours = replacements.get(name)
-    if (ours !== undefined)
-      throw new InvalidOptionError(`there is no attribute ${name}: use ${ours}`)
+    if (ours !== undefined) warnOnce(`the attribute ${name} has no effect: use ${ours}`)
   }
-  const { propagation, mode, timeoutMs, signal } = attributes
-  const hasNone = propagation === 'never' || propagation === 'not-supported'
-  if (hasNone && (mode ?? timeoutMs ?? signal) !== undefined) {
-    const text = `mode, timeoutMs and signal need a transaction, and ${propagation} work has none`
-    throw new InvalidOptionError(text)
+  const { propagation } = attributes
+  let valid = attributes
+  for (const name of lenientNames) {
+    if (attributes[name] === undefined) continue
+    if (rules[name](attributes[name]) !== undefined) valid = { ...valid, [name]: undefined }
+    else if (propagation === 'never' || propagation === 'not-supported')
+      warnOnce(`the attribute ${name} has no effect: ${propagation} work has no transaction`)
   }
+  return valid
 }
 
 /** The signal for one call. @throws {InvalidOptionError} */

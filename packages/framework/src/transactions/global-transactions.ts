@@ -6,6 +6,8 @@ import { Unit } from './unit.ts'
 export interface GlobalAware<T> {
   /** For global transactions: whether work joins one that other code has begun. */
   joinsGlobal?(ambient: AmbientTransaction): boolean
+  /** For global transactions: continues after `begin` in the transaction's own async context, which has its span. */
+  inContextOf?<R>(transaction: T, work: () => R): R
   /** For local transactions: the enclosing global transaction. */
   globalOf?(transaction: T): AmbientTransaction | undefined
   /** For local transactions: whether the calling code has left a transaction by entering or leaving a global one. */

@@ -8,7 +8,7 @@ import { type ErrorKind, LockstepError } from '@lockstep/process/async'
  * - `rolled-back`: a participant has failed before. `cause` is its error.
  * - `no-savepoints`: the manager has no savepoints, which nested work needs.
  * - `no-isolation`: the manager, or the transaction that the work joins, does not have this isolation level.
- * - `no-mode`: the manager, or the transaction that the work joins, does not have this mode.
+ * - `no-mode`: the transaction that the work joins does not have this mode.
  * - `timed-out`: the work has outlasted its `timeoutMs`, and was rolled back.
  * - `after-commit-failed`: the transaction has committed, but a hook has thrown. `cause` is its error.
  */

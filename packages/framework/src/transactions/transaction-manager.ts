@@ -6,7 +6,7 @@ import type { Isolation } from './isolation.ts'
 export interface TransactionManager<T> {
   /** Whether `begin` supports `isolation`. Otherwise work that asks for a level is refused. */
   readonly hasIsolation?: boolean
-  /** The mode of a transaction. Without this method, work that asks for a mode is refused. */
+  /** The mode of a transaction. Without this method, work that asks for a mode causes a warning. */
   modeOf?(transaction: T): TransactionMode | undefined
   /**
    * For a manager that enforces `timeoutMs` and `signal` itself: the signal that it aborts then. Without this

@@ -4,6 +4,7 @@ import {
   enableTransactionTracking,
   withoutGlobalTransaction,
   transactionVariables,
+  warnOnce,
 } from '@lockstep/process/internal'
 import { requireAsyncVariable } from '../ioc/async-variable.ts'
 import { checkAttributes, signalFor, type TransactionAttributes } from './attributes.ts'
@@ -24,6 +25,7 @@ import {
   runHooks,
 } from './participation.ts'
 import { actions, type Propagation } from './propagation.ts'
+import { type Attempt, withRetries } from './retries.ts'
 import { TransactionError } from './transaction-error.ts'
 import type { TransactionManager } from './transaction-manager.ts'
 import { Unit } from './unit.ts'
@@ -116,13 +118,17 @@ export class Transactions<T> {
    * @throws {TransactionError} and the errors of the work and of the manager.
    */
   async run<R>(work: () => R | Promise<R>, attributes: TransactionAttributes = {}): Promise<R> {
-    checkAttributes(attributes)
-    const { propagation } = attributes
+    const valid = checkAttributes(attributes)
+    const { propagation, mode } = valid
+    if (mode !== undefined && this.#manager.modeOf === undefined)
+      warnOnce(
+        'the attribute mode has no effect: only a global transaction has one, which needs a coordinator',
+      )
     // A local transaction is part of the global one, so it cannot be suspended alone.
     const suspends = propagation === 'requires-new' || propagation === 'not-supported'
     return suspends && this.#manager.globalOf !== undefined
-      ? withoutGlobalTransaction(() => this.#propagate(work, attributes))
-      : this.#propagate(work, attributes)
+      ? withoutGlobalTransaction(() => this.#propagate(work, valid))
+      : this.#propagate(work, valid)
   }
 
   #propagate<R>(work: () => R | Promise<R>, attributes: TransactionAttributes): R | Promise<R> {
@@ -231,13 +237,23 @@ export class Transactions<T> {
   }
 
   #checkMode({ transaction }: Unit<T>, { mode }: TransactionAttributes): void {
-    const found = mode && this.#manager.modeOf?.(transaction)
+    if (this.#manager.modeOf === undefined) return
+    const found = mode && this.#manager.modeOf(transaction)
     if (mode === found) return
     const message = `this work needs the mode ${mode}, but would join a transaction ${found === undefined ? 'without one' : `in ${found}`}; give the mode to the outer work, or use requires-new`
     throw new TransactionError('no-mode', message)
   }
 
-  async #begin<R>(work: () => R | Promise<R>, attributes: TransactionAttributes): Promise<R> {
+  #begin<R>(work: () => R | Promise<R>, attributes: TransactionAttributes): Promise<R> {
+    if (attributes.retries === undefined) return this.#attempt(work, attributes)
+    return withRetries(attributes, (limits, attempt) => this.#attempt(work, limits, attempt))
+  }
+
+  async #attempt<R>(
+    work: () => R | Promise<R>,
+    attributes: TransactionAttributes,
+    attempt?: Attempt,
+  ): Promise<R> {
     const manager = this.#manager
     const { isReadOnly = false, isolation, mode, timeoutMs } = attributes
     if (isolation !== undefined && manager.hasIsolation !== true) {
@@ -245,25 +261,22 @@ export class Transactions<T> {
         'this manager has no isolation levels; leave the level out, or add them to the manager'
       throw new TransactionError('no-isolation', message)
     }
-    if (mode !== undefined && manager.modeOf === undefined) {
-      const message =
-        'only a global transaction has a mode, and this work would begin a local one; leave the mode out, or give it a coordinator'
-      throw new TransactionError('no-mode', message)
-    }
     const options = {
       isReadOnly,
       ...(isolation && { isolation }),
       ...(mode && { mode }),
       ...(timeoutMs && { timeoutMs }),
     }
+    const runIn = (transaction: T, limit: Signal | undefined): Promise<R> => {
+      const run = (): Promise<R> => this.#runNew(transaction, work, attributes, limit, attempt)
+      return manager.inContextOf?.(transaction, run) ?? run()
+    }
     if (manager.signalOf === undefined || (timeoutMs ?? attributes.signal) === undefined) {
-      return limited(attributes, async (limit) =>
-        this.#runNew(await manager.begin(options), work, attributes, limit),
-      )
+      return limited(attributes, async (limit) => runIn(await manager.begin(options), limit))
     }
     const signal = signalFor(attributes)
     const transaction = await manager.begin({ ...options, ...(signal && { signal }) })
-    return this.#runNew(transaction, work, attributes, manager.signalOf(transaction))
+    return runIn(transaction, manager.signalOf(transaction))
   }
 
   async #runNew<R>(
@@ -271,17 +284,26 @@ export class Transactions<T> {
     work: () => R | Promise<R>,
     attributes: TransactionAttributes,
     limit: Signal | undefined,
+    attempt: Attempt = { isRepeatable: false },
   ): Promise<R> {
     const unit = new Unit(transaction, attributes.isolation)
+    const global = this.#manager.globalOf?.(transaction)
     const ended = this.#unitOfWork(unit, until(limit, unit, work), attributes, {
       commit: async () => {
-        await this.#manager.commit(transaction)
+        try {
+          await this.#manager.commit(transaction)
+        } catch (error) {
+          attempt.isRepeatable = global === undefined
+          throw error
+        }
         if (unit.afterCommit.length === 0) return
-        const global = this.#manager.globalOf?.(transaction)
         if (global === undefined) await this.#runInUnit(undefined, () => runHooks(unit))
         else globalUnits.get(global)?.afterCommit.push(...unit.afterCommit)
       },
-      rollback: (cause) => this.#manager.rollback(transaction, cause),
+      rollback: async (cause) => {
+        await this.#manager.rollback(transaction, cause)
+        attempt.isRepeatable = global === undefined
+      },
     })
     try {
       return await ended

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
+import { warnings } from '../../../../test/warnings.ts'
 import { Aspect, autoProxyCreator } from '../../src/aop/index.ts'
 import { ApplicationContext, component, existing } from '../../src/ioc/index.ts'
 import {
@@ -95,17 +96,46 @@ describe('the limits of transactional work', () => {
 
   test.for([
     [{ readOnly: true }, /isReadOnly/],
-    [{ timeout: 5 }, /timeoutMs/],
-    [{ rollbackFor: [Error] }, /undoes/],
-    [{ mode: 'xa' }, /only a global transaction/],
     [{ signal: () => 'stop' }, /signal must be/],
-    [{ propagation: 'never', timeoutMs: 5 }, /need a transaction/],
   ] as const)(
     'the attributes %j would have no effect, and are refused',
     async ([attributes, text]) => {
       const work = vi.fn<() => void>()
       await expect(table().transactions.run(work, attributes as never)).rejects.toThrow(text)
       expect(work).not.toHaveBeenCalled()
+    },
+  )
+
+  test.for([
+    [{ rollbackFor: Error }, /undoes/],
+    [{ transactionManager: 'main' }, /pointcut/],
+    [{ timeout: 5 }, /timeoutMs/],
+    [{ timeoutMs: -1 }, /above 0/],
+    [{ mode: 'xa' }, /only a global transaction/],
+    [{ mode: 'proxy' }, /one of/],
+    [{ signal: null }, /signal/],
+    [{ retries: Number.POSITIVE_INFINITY }, /0 to 100/],
+    [{ propagation: 'never', timeoutMs: 5 }, /no transaction/],
+  ] as const)(
+    'the attributes %j, which 0.2.0 ignored, cause one warning',
+    async ([attributes, text]) => {
+      const heard = warnings()
+      const { rows, transactions, insert } = table()
+      class Orders {
+        async place(item: string) {
+          insert(item)
+          if (item === 'tea') await context.getBean(Orders).place('cup')
+        }
+      }
+      transactional.on(Orders, 'place', attributes as never)
+      const aspect = existing(Aspect, transactionAspect(transactions))
+      const context = new ApplicationContext({
+        beans: [autoProxyCreator(), aspect, component(Orders)],
+      })
+      await context.refresh()
+      await context.getBean(Orders).place('tea')
+      expect(rows.committed).toEqual(['tea', 'cup'])
+      expect(heard).toEqual([expect.stringMatching(text)])
     },
   )
 

@@ -8,17 +8,24 @@ import { TxError } from './tx-error.ts'
 /** Tells a coordinator's observer what happens, by its callbacks and as events. */
 export class CoordinatorEvents {
   readonly report: Report | undefined
-  readonly #callbacks: Required<Omit<TxObserver, 'onEvent'>>
+  readonly #callbacks: Required<Omit<TxObserver, 'onEvent' | 'onDeclare'>>
   readonly #clock: Clock
   readonly #scans: Outages | undefined
   readonly #saves: Outage | undefined
 
-  constructor(observer: TxObserver | undefined, clock: Clock) {
+  constructor(observer: TxObserver | undefined, clock: Clock, resources: readonly string[]) {
     this.report = reportTo(observer, 'tx')
     this.#callbacks = guardedObserver(observer, ['decided', 'recovered', 'damaged', 'failed'])
     this.#clock = clock
-    this.#scans = this.report && new Outages(this.report, 'recovery', clock)
+    this.#scans = this.report && new Outages(this.report, 'recovery', clock, resources)
     this.#saves = this.report && new Outage(this.report, 'log', clock)
+    for (const name of ['rolled-back', 'outcome-unknown', 'refused', 'stopped'])
+      this.report?.declare(name)
+    for (const resource of resources) {
+      this.report?.declare('commit-deferred', { resource })
+      for (const outcome of ['committed', 'rolled-back', 'unknown'])
+        this.report?.declare('damaged', { resource, outcome, hasError: false })
+    }
   }
 
   /** Runs a transaction, and reports its outcome. */

@@ -1,6 +1,6 @@
 import type { InterruptibleClock, Milliseconds, Signal } from '@lockstep/process'
 import { option, type OptionRules } from '@lockstep/process/async'
-import { tracerRule } from '@lockstep/process/internal'
+import { lenient, tracerRule } from '@lockstep/process/internal'
 import type { Decision, DecisionLog } from './decision-log.ts'
 import type { WithLabRules } from './lab-rules.ts'
 import type { TxObserver } from './observer.ts'
@@ -50,16 +50,24 @@ export interface RunOptions<In extends Mode = Mode> {
   readonly timeoutMs?: Milliseconds
   /** Rolls everything back when it is aborted before the decision. `run` rejects with its reason. */
   readonly signal?: Signal
-  /** Rolls everything back if the work writes, also in a service. A last resource cannot tell, and causes a warning. */
+  /** Declares that the work only reads. A resource that may have been written to causes one warning, and commits. */
   readonly isReadOnly?: boolean
+  /**
+   * Rolls everything back if read-only work writes, also in a service, like Spring's `enforceReadOnly`. A last
+   * resource cannot tell, and causes a warning. Default: false.
+   */
+  readonly enforcesReadOnly?: boolean
 }
 
-/** The timeout has a check of its own. */
+const signalRule = option.having('addEventListener')
+
+/** The timeout has a check of its own, and a resource with several modes refuses an unknown one. */
 export const runOptionRules: OptionRules<RunOptions> = {
-  mode: option.oneOf('xa', 'at', 'tcc', 'saga'),
-  timeoutMs: option.any,
-  signal: option.having('addEventListener'),
-  isReadOnly: option.flag,
+  mode: lenient(option.oneOf('xa', 'at', 'tcc', 'saga')),
+  timeoutMs: lenient(option.any),
+  signal: (signal) => signalRule(signal ?? undefined),
+  isReadOnly: lenient(option.flag),
+  enforcesReadOnly: lenient(option.flag),
 }
 
 /** A transaction that committed. */

@@ -112,7 +112,7 @@ export class Coordinator<All extends Resources> {
     this.#resources = resources
     this.#clock = clock
     this.#rules = options[labRules] ?? soundRules
-    this.#observer = new CoordinatorEvents(observer, clock)
+    this.#observer = new CoordinatorEvents(observer, clock, [...resources.keys()])
     this.#incarnation = recovered.life
     this.#incarnations = new Set([...recovered.lives, recovered.life])
     this.#decided = new DecidedTransactions(log, recovered.decisions)
@@ -246,11 +246,12 @@ export class Coordinator<All extends Resources> {
       timeoutMs,
       signal,
       isReadOnly,
+      enforcesReadOnly,
     }: RunOptions<In> & { readonly mode: In; readonly timeoutMs: Milliseconds },
   ): Promise<Committed<Value>> {
     const deadline = deadlineOf(this.#clock, timeoutMs, signal, transaction)
     const { resources, tracer } = this.#options
-    const options = { mode, timeoutMs, isReadOnly, deadline, coordinator: this }
+    const options = { mode, timeoutMs, isReadOnly, enforcesReadOnly, deadline, coordinator: this }
     const participants = new Participants(transaction, resources, options)
     let value: Value
     let votes: VoteResult

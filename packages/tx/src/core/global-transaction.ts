@@ -6,7 +6,7 @@ import {
   throwIfAborted,
 } from '@lockstep/process'
 import { type Deadline, messageOf } from '@lockstep/process/async'
-import { warn } from '@lockstep/process/internal'
+import { warnOnce } from '@lockstep/process/internal'
 import { Vetoes } from './current.ts'
 import type { DecidedBranch } from './decision-log.ts'
 import { kindOf } from './failure-kind.ts'
@@ -68,6 +68,7 @@ interface ParticipantsOptions<In extends Mode> {
   readonly mode: In
   readonly timeoutMs: Milliseconds
   readonly isReadOnly?: boolean | undefined
+  readonly enforcesReadOnly?: boolean | undefined
   /** Ends the transaction early. */
   readonly deadline: Deadline
   /** Set at the root. */
@@ -75,9 +76,6 @@ interface ParticipantsOptions<In extends Mode> {
   /** Set in a participant service, which generates its own branch names. */
   readonly joined?: { readonly hops: number; nameOf(resource: string): string }
 }
-
-/** The names of the resources that have caused a warning. */
-const uncheckedResources = new Set<string>()
 
 /** The branches of one transaction, until all of them have voted. */
 export class Participants<All extends Resources, In extends Mode>
@@ -89,6 +87,7 @@ export class Participants<All extends Resources, In extends Mode>
   readonly #resources: All
   readonly #timeoutMs: Milliseconds
   readonly #isReadOnly: boolean
+  readonly #refusesWrites: boolean
   readonly #deadline: Deadline
   readonly #enlisted = new Map<string, Promise<Enlisted>>()
   readonly #joined: ParticipantsOptions<In>['joined']
@@ -104,6 +103,7 @@ export class Participants<All extends Resources, In extends Mode>
     this.coordinator = options.coordinator
     this.#timeoutMs = options.timeoutMs
     this.#isReadOnly = options.isReadOnly === true
+    this.#refusesWrites = this.#isReadOnly && options.enforcesReadOnly === true
     this.#deadline = options.deadline
     this.#joined = options.joined
   }
@@ -152,7 +152,7 @@ export class Participants<All extends Resources, In extends Mode>
       id,
       timeoutMs: this.#timeoutMs,
       lifetime: deadline,
-      isReadOnly: this.#isReadOnly,
+      isReadOnly: this.#refusesWrites,
       isDetached: this.#joined !== undefined,
       passedOn: { mode: this.mode, hops: this.#joined?.hops ?? 0, deadline, transaction: this },
       // Few resources read the signal, and it is made on demand.
@@ -206,7 +206,7 @@ export class Participants<All extends Resources, In extends Mode>
     )
     // The time ran out meanwhile, and everything is rolled back.
     throwIfAborted(this.#deadline)
-    if (this.#isReadOnly) for (const one of inspected) if (one.key) this.#refuseWrite(one)
+    if (this.#isReadOnly) for (const one of inspected) if (one.key) this.#onReadOnlyWrite(one)
     const written = inspected.flatMap(({ resource, kind, branch, key }) =>
       key === undefined ? [] : [{ branch, key: { resource, kind, ...key } }],
     )
@@ -230,14 +230,17 @@ export class Participants<All extends Resources, In extends Mode>
     return last === undefined ? { is: 'read-only' } : { is: 'single', last }
   }
 
-  #refuseWrite({ resource, knowsWrites }: Pick<Enlisted, 'resource' | 'knowsWrites'>): void {
-    if (knowsWrites) {
-      const text = `${this.id} is read-only, but has written to '${resource}', so everything was rolled back`
-      throw new TxError('invalid-option', text, { transaction: this.id })
+  #onReadOnlyWrite({ resource, knowsWrites }: Pick<Enlisted, 'resource' | 'knowsWrites'>): void {
+    if (!knowsWrites)
+      return warnOnce(
+        `isReadOnly has no effect on '${resource}', which cannot tell reads from writes`,
+      )
+    if (!this.#refusesWrites) {
+      const text = `a read-only transaction may have written to '${resource}', and commits. Remove isReadOnly if it writes, or refuse writes with enforcesReadOnly`
+      return warnOnce(text)
     }
-    if (!uncheckedResources.has(resource))
-      warn(`isReadOnly has no effect on '${resource}', which cannot tell reads from writes`)
-    uncheckedResources.add(resource)
+    const text = `${this.id} is read-only, but has written to '${resource}', so everything was rolled back`
+    throw new TxError('invalid-option', text, { transaction: this.id })
   }
 
   /** Records that the transaction has passed its commit point. */

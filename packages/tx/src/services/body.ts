@@ -1,11 +1,32 @@
 import { platform } from '@lockstep/process/internal'
 import { textBytes } from '@lockstep/process/validation'
+import * as v from 'valibot'
+import { asciiJson } from '../core/stored-value.ts'
 import { ServiceError } from './service-error.ts'
+import type { TraceHeaders } from './trace-context.ts'
 import { bodyLengthMax } from './wire.ts'
 
 /** The body of a coordinator's phase-two or recovery request (an 'order'), and of its response. */
 export interface OrderBody {
   readonly token: string
+}
+
+/**
+ * One request ends the branches of several transactions, so no header can name its trace. Each decision's trace
+ * travels beside the token, where earlier releases ignore it.
+ */
+interface TracedBody extends OrderBody {
+  readonly traces: readonly TraceHeaders[]
+}
+
+const tracesSchema = v.array(v.record(v.string(), v.string()))
+
+/** The text of a request. Traces that do not fit are left out, because they must not hold up a decision. */
+export function writeBody({ token, traces }: TracedBody): string {
+  const plain = `{"token":"${token}"}`
+  if (traces.every((headers) => Object.keys(headers).length === 0)) return plain
+  const traced = asciiJson({ token, traces })
+  return traced.length <= bodyLengthMax ? traced : plain
 }
 
 const tooLarge = (): ServiceError =>
@@ -15,15 +36,17 @@ const tooLarge = (): ServiceError =>
   )
 
 /**
- * Finds the token in a body: parsed JSON, its text, or a stream of its bytes.
+ * Reads a body: parsed JSON, its text, or a stream of its bytes.
  *
  * @throws {ServiceError} `malformed` or `too-large`.
  */
-export async function tokenIn(body: unknown): Promise<string> {
+export async function readBody(body: unknown): Promise<TracedBody> {
   const isStream = Symbol.asyncIterator in Object(body)
   const read = isStream ? await textOf(body as AsyncIterable<Uint8Array | string>) : body
-  const { token } = Object(typeof read === 'string' ? parsed(read) : read) as Partial<OrderBody>
-  if (typeof token === 'string') return token
+  const { token, traces = [] } = Object(
+    typeof read === 'string' ? parsed(read) : read,
+  ) as Partial<TracedBody>
+  if (typeof token === 'string') return { token, traces: v.is(tracesSchema, traces) ? traces : [] }
   throw new ServiceError('malformed', 'the body must be a JSON object with a token')
 }
 

@@ -78,7 +78,14 @@ function callError(
   const described = cause === undefined ? clipped(body, quotedLengthMax) : messageOf(cause)
   const reason = explanation?.reason ?? { name: 'HttpError', message: described || 'no body' }
   const text = `'${service}' answered ${status} in ${transaction}: ${reason.name}: ${reason.message}`
-  const fields = { service, status, transaction, reason, body }
+  const fields = {
+    service,
+    status,
+    transaction,
+    reason,
+    body,
+    isRetryable: explanation?.isRetryable,
+  }
   return new ServiceCallError(code, text, { ...details, ...fields })
 }
 

@@ -1,5 +1,5 @@
 /** Tells a caller why the work of its request failed, whatever the web framework makes of the error. */
-import { type ErrorKind, messageOf } from '@lockstep/process/async'
+import { type ErrorKind, isRetryableConflict, messageOf } from '@lockstep/process/async'
 import { clippedToFit } from '@lockstep/process/internal'
 import { kindOf } from '../core/failure-kind.ts'
 import type { OutgoingResponse } from './headers.ts'
@@ -11,6 +11,7 @@ import { reasonHeader } from './wire.ts'
 export interface Explanation {
   readonly reason: ServiceReason
   readonly kind?: ErrorKind | undefined
+  readonly isRetryable?: boolean | undefined
 }
 
 /** A character can take 8 in a token. So a token has under 3,500, and fits nginx's default buffer of 4 KiB. */
@@ -20,7 +21,11 @@ const messageLengthMax = 280
 /** Sets the reason as a header, signed for the request that carried `token`. Never throws. */
 export function explain(response: OutgoingResponse, key: Key, token: string, error: unknown): void {
   try {
-    const explanation: Explanation = { reason: reasonOf(error), kind: kindOf(error) }
+    const explanation: Explanation = {
+      reason: reasonOf(error),
+      kind: kindOf(error),
+      ...(isRetryableConflict(error) && { isRetryable: true }),
+    }
     response.setHeader(reasonHeader, key.sign({ explains: token }, explanation))
   } catch {
     // The response was sent already.

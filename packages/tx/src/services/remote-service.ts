@@ -6,7 +6,7 @@ import * as v from 'valibot'
 import { clockRule, checkTxOptions } from '../core/options.ts'
 import { timeoutRule } from '../core/timeout.ts'
 import { TxError } from '../core/tx-error.ts'
-import { asText, tokenIn } from './body.ts'
+import { asText, readBody, writeBody } from './body.ts'
 import { failure } from './phase-two.ts'
 import type { Explanation } from './reason.ts'
 import { secretRule, serviceNameRule } from './secrets.ts'
@@ -14,7 +14,12 @@ import type { Call } from './service-branch.ts'
 import { type Link, ServiceResource, type ServiceResourceOptions } from './service-resource.ts'
 import { kindWithoutVote } from './status-kind.ts'
 import { Key, messageIn } from './token.ts'
-import { traceContextRule, type TraceContext, traceHeaders } from './trace-context.ts'
+import {
+  traceContextRule,
+  type TraceContext,
+  type TraceHeaders,
+  traceHeaders,
+} from './trace-context.ts'
 import {
   headerLengthMax,
   type PhaseTwoRequest,
@@ -43,6 +48,7 @@ export const exchanges: WeakMap<object, Exchange> = new WeakMap()
 const explanationSchema: v.GenericSchema<unknown, Explanation> = v.object({
   reason: v.object({ name: v.string(), code: v.exactOptional(v.string()), message: v.string() }),
   kind: v.fallback(v.optional(v.picklist(errorKinds)), undefined),
+  isRetryable: v.optional(v.boolean()),
 })
 
 /** The subset of a `RequestInit` that this file uses. */
@@ -78,7 +84,7 @@ export interface RemoteServiceOptions extends ServiceResourceOptions {
   readonly orderPath?: string
   /** Sends all requests, for example with a client certificate. Default: the global `fetch`. */
   readonly fetch?: Fetch
-  /** Lets calls continue the active trace. */
+  /** Lets calls and phase two continue the active trace. */
   readonly traceContext?: TraceContext
 }
 
@@ -130,8 +136,7 @@ class HttpLink implements Link<ServiceSession> {
     const fetch = async (path: string, init: Init = {}): Promise<Reply> => {
       const url = this.#urlOf(path, transaction)
       const headers = new platform.Headers(init.headers)
-      for (const header of Object.entries(traceHeaders(this.#options.traceContext)))
-        headers.set(...header)
+      for (const header of Object.entries(this.activeTrace())) headers.set(...header)
       let withoutVote: Exchange | undefined
       return await call(async (token, transactionSignal) => {
         headers.set(transactionHeader, token)
@@ -165,7 +170,15 @@ class HttpLink implements Link<ServiceSession> {
     return session as ServiceSession
   }
 
-  async deliver(token: string, { ms: timeoutMs }: PhaseTwoRequest): Promise<string> {
+  activeTrace(): TraceHeaders {
+    return traceHeaders(this.#options.traceContext)
+  }
+
+  async deliver(
+    token: string,
+    { ms: timeoutMs }: PhaseTwoRequest,
+    traces: readonly TraceHeaders[] = [],
+  ): Promise<string> {
     const { name, clock } = this.#options
     const late = (): Error => new Error(`no answer within ${timeoutMs} ms`)
     const deadline = new Deadline({ timeoutMs, clock, late, background: true })
@@ -173,11 +186,11 @@ class HttpLink implements Link<ServiceSession> {
       const reply = await this.#send(this.#phaseTwoUrl, {
         method: 'POST',
         headers: { 'content-type': 'application/json' },
-        body: `{"token":"${token}"}`,
+        body: writeBody({ token, traces }),
         signal: deadline.signal,
       }).catch(withReason)
       if (!reply.ok) throw new Error(describeResponse(reply.status, await beginningOf(reply)))
-      return await tokenIn(reply.body)
+      return (await readBody(reply.body)).token
     } catch (cause) {
       // Frees the connection of a response that was not read to its end.
       deadline.cancel(cause)

@@ -20,7 +20,9 @@ export interface ServiceReason {
 }
 
 type Details = ErrorDetails &
-  Pick<ServiceCallError, 'service' | 'status' | 'transaction' | 'reason' | 'body'>
+  Pick<ServiceCallError, 'service' | 'status' | 'transaction' | 'reason' | 'body'> & {
+    readonly isRetryable?: boolean | undefined
+  }
 
 /** A service answered a call, but not with a result. */
 export class ServiceCallError extends LockstepError<ServiceCallErrorCode> {
@@ -35,6 +37,8 @@ export class ServiceCallError extends LockstepError<ServiceCallErrorCode> {
   readonly reason: ServiceReason
   /** The beginning of the response's body, as text. */
   readonly body: string
+  /** What `isRetryableConflict` said of the error in the service. @internal */
+  readonly isRetryable?: boolean
 
   constructor(code: ServiceCallErrorCode, text: string, details: Details) {
     super(code, text, details)
@@ -43,5 +47,6 @@ export class ServiceCallError extends LockstepError<ServiceCallErrorCode> {
     this.transaction = details.transaction
     this.reason = details.reason
     this.body = details.body
+    this.isRetryable = details.isRetryable === true
   }
 }

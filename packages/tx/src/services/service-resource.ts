@@ -11,6 +11,7 @@ import { type ServiceRules, soundServiceRules } from './rules.ts'
 import { newScan, type Scan } from './scans.ts'
 import { type BranchContext, type Call, ServiceBranch } from './service-branch.ts'
 import { Key, messageIn } from './token.ts'
+import type { TraceHeaders } from './trace-context.ts'
 import {
   type EndResult,
   endResponseSchema,
@@ -29,7 +30,18 @@ export interface Link<Session> {
   /** Creates the application's session. */
   sessionOf(call: Call, transaction: string): Session
   /** Sends a phase-two request's token, and returns the response's. Rejects after the request's timeout. */
-  deliver(token: string, request: PhaseTwoRequest): Promise<string>
+  deliver(
+    token: string,
+    request: PhaseTwoRequest,
+    traces?: readonly TraceHeaders[],
+  ): Promise<string>
+  /** The trace of the calling code. `deliver` gets one for each decision of its request. */
+  activeTrace?(): TraceHeaders
+}
+
+interface TracedDecision {
+  readonly branchDecision: BranchDecision
+  readonly trace: TraceHeaders
 }
 
 /** Identifies a remote service. */
@@ -58,7 +70,7 @@ export class ServiceResource<Session> implements Resource<Session> {
   readonly #link: Link<Session>
   readonly #context: BranchContext<Session>
   readonly #timeoutMs: Milliseconds
-  readonly #decisions: Batcher<BranchDecision, EndResult>
+  readonly #decisions: Batcher<TracedDecision, EndResult>
 
   constructor(link: Link<Session>, options: ServiceResourceOptions) {
     const { name, secret, clock = systemClock, orderTimeoutMs = 10_000 } = options
@@ -74,9 +86,12 @@ export class ServiceResource<Session> implements Resource<Session> {
       end: (branchDecision) => this.#end(branchDecision),
     }
     this.#decisions = new Batcher({
-      send: (branches) =>
-        this.#send({ do: 'end', branches, ms: this.#timeoutMs }, endResponseSchema),
-      sizeOf: (branchDecision) =>
+      send: (batch) => {
+        const branches = batch.map(({ branchDecision }) => branchDecision)
+        const traces = batch.map(({ trace }) => trace)
+        return this.#send({ do: 'end', branches, ms: this.#timeoutMs }, endResponseSchema, traces)
+      },
+      sizeOf: ({ branchDecision }) =>
         Math.max(asciiJson(branchDecision).length, branchesLengthMax / itemsMax),
       sizeMax: branchesLengthMax,
       waitMs: batchWaitMs,
@@ -142,8 +157,9 @@ export class ServiceResource<Session> implements Resource<Session> {
 
   /** Rejects instead of returning `open`, so that the callers of this service do not multiply the attempts. */
   async #end(branchDecision: BranchDecision): Promise<BranchEnd> {
+    const trace = this.#link.activeTrace?.() ?? {}
     for (let attempt = 1; attempt <= attemptsMax; attempt++) {
-      const end = this.#outcomeOrThrow(await this.#decisions.add(branchDecision))
+      const end = this.#outcomeOrThrow(await this.#decisions.add({ branchDecision, trace }))
       if (end !== 'open') return end
     }
     const text = `a branch of ${branchDecision.tx} in '${this.name}' is still tied to another replica`
@@ -155,10 +171,14 @@ export class ServiceResource<Session> implements Resource<Session> {
     throw new TxError('outcome-unknown', `'${this.name}' could not end a part: ${end?.failed}`)
   }
 
-  async #send<Result>(request: PhaseTwoRequest, schema: v.GenericSchema<Result>): Promise<Result> {
+  async #send<Result>(
+    request: PhaseTwoRequest,
+    schema: v.GenericSchema<Result>,
+    traces?: readonly TraceHeaders[],
+  ): Promise<Result> {
     const { key } = this.#context
     const token = key.sign('order', request)
-    const response = await this.#link.deliver(token, request)
+    const response = await this.#link.deliver(token, request, traces)
     if (key.hasSigned({ respondsTo: token }, response)) return messageIn(response, schema)
     throw new TxError(
       'outcome-unknown',

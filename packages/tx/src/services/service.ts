@@ -35,7 +35,7 @@ import { timeoutRule, deadlineOf } from '../core/timeout.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
 import { checkResourceName, coordinatorOf } from '../core/transaction-id.ts'
 import { inTransaction, TxError } from '../core/tx-error.ts'
-import { type OrderBody, tokenIn } from './body.ts'
+import { type OrderBody, readBody } from './body.ts'
 import { headerOf, type IncomingRequest, type OutgoingResponse } from './headers.ts'
 import { failure, PhaseTwoHandler } from './phase-two.ts'
 import { explain } from './reason.ts'
@@ -44,12 +44,19 @@ import { serviceNameRule, type Caller, Callers, type Secrets, secretsRule } from
 import { ServiceError } from './service-error.ts'
 import { ServiceResource } from './service-resource.ts'
 import { messageIn } from './token.ts'
-import { traceContextRule, inTraceOf, type TraceContext } from './trace-context.ts'
+import {
+  traceContextRule,
+  inTraceOf,
+  type TraceContext,
+  type TraceHeaders,
+} from './trace-context.ts'
 import { emitIn } from './request-events.ts'
 import { voteOf, type RequestVote } from './request-vote.ts'
 import {
   bodyLengthMax,
+  type BranchDecision,
   type EndResponse,
+  type EndResult,
   headerLengthMax,
   type Join,
   joinSchema,
@@ -78,10 +85,10 @@ export interface ServiceOptions<All extends Resources> extends WithLabRules<Serv
    * An `Observer` such as `logObserver()`, or the callback `failed`. That is called when a resource fails a
    * phase-two request, which the coordinator retries.
    */
-  readonly observer?: Pick<TxObserver, 'failed' | 'onEvent'>
+  readonly observer?: Pick<TxObserver, 'failed' | 'onEvent' | 'onDeclare'>
   /** An OpenTelemetry tracer. Each `join` gets a span. */
   readonly tracer?: Tracer
-  /** Makes that span a child of the caller's. */
+  /** Makes that span a child of the caller's, and adds one for phase two. */
   readonly traceContext?: TraceContext
 }
 
@@ -128,7 +135,9 @@ export class Service<All extends Resources> {
     this.#clock = clock
     this.#callers = new Callers(name, options.secrets)
     const report = reportTo(options.observer, 'tx', { service: name })
-    const outages = report && new Outages(report, 'phase-two', clock)
+    const outages = report && new Outages(report, 'phase-two', clock, resources.keys())
+    report?.declare('join-failed')
+    for (const resource of resources.keys()) report?.declare('branch-failed', { resource })
     this.#report = report
     this.#phaseTwo = new PhaseTwoHandler({ name, resources, clock, rules, failed, report, outages })
   }
@@ -192,9 +201,9 @@ export class Service<All extends Resources> {
    * @throws {ServiceError} if the request is not valid. It then had no effect.
    */
   async answer(body: unknown): Promise<OrderBody> {
-    const token = await tokenIn(body)
+    const { token, traces } = await readBody(body)
     const caller = this.#callers.signerOf('order', token, bodyLengthMax)
-    const response = await this.#handle(messageIn(token, phaseTwoSchema), caller)
+    const response = await this.#handle(messageIn(token, phaseTwoSchema), caller, traces)
     return { token: caller.key.sign({ respondsTo: token }, response) }
   }
 
@@ -214,6 +223,7 @@ export class Service<All extends Resources> {
       mode,
       timeoutMs,
       isReadOnly,
+      enforcesReadOnly: true,
       deadline,
       joined,
     })
@@ -243,14 +253,33 @@ export class Service<All extends Resources> {
     return [name, isService ? (JSON.parse(evidence) as readonly PreparedBranch[]) : evidence]
   }
 
-  async #handle(request: PhaseTwoRequest, caller: Caller): Promise<EndResponse | ListResponse> {
+  /** Ends a branch, in the trace of its transaction if the caller has sent one. */
+  #end(branch: BranchDecision, ms: Milliseconds, headers: TraceHeaders = {}): Promise<EndResult> {
+    const { name: service, tracer, traceContext } = this.#options
+    if (traceContext === undefined || Object.keys(headers).length === 0)
+      return this.#phaseTwo.end(branch, ms)
+    const { tx: transaction, decision } = branch
+    return inTraceOf(traceContext, { headers }, () =>
+      traced(tracer, 'phase-two', { transaction, decision, service }, async () => {
+        const end = await this.#phaseTwo.end(branch, ms)
+        if (typeof end === 'string') return end
+        throw new TxError('outcome-unknown', end.failed)
+      }),
+    )
+  }
+
+  async #handle(
+    request: PhaseTwoRequest,
+    caller: Caller,
+    traces: readonly TraceHeaders[],
+  ): Promise<EndResponse | ListResponse> {
     const ms = Math.ceil(Math.min(request.ms, this.#options.timeoutMs ?? 60_000) * timeoutFraction)
     if (request.do === 'end') {
       // One request can carry the branches of several coordinators. A refused one must not hold up the
       // others.
-      const ends = request.branches.map(async (branch) => {
+      const ends = request.branches.map(async (branch, at) => {
         caller.authorize(coordinatorOf(branch.tx))
-        return await this.#phaseTwo.end(branch, ms)
+        return await this.#end(branch, ms, traces[at])
       })
       return await Promise.all(
         ends.map((end) => end.catch((error: unknown) => failure(messageOf(error)))),

@@ -20,8 +20,11 @@ export const traceContextRule: OptionRule = (value) => {
   return problem && 'the context and the propagation of @opentelemetry/api'
 }
 
-/** The headers that continue the active trace, such as `traceparent`. */
-export function traceHeaders(trace: TraceContext | undefined): Readonly<Record<string, string>> {
+/** The headers that continue a trace, such as `traceparent`. */
+export type TraceHeaders = Readonly<Record<string, string>>
+
+/** The headers of the active trace. */
+export function traceHeaders(trace: TraceContext | undefined): TraceHeaders {
   const headers: Record<string, string> = {}
   trace?.propagation.inject(trace.context.active() as never, headers)
   return headers

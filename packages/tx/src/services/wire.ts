@@ -44,6 +44,7 @@ export interface Join {
   readonly hops: number
   /** A nonce, so that a vote matches only one call. */
   readonly call: string
+  /** Sent only if the caller enforces it, because services before 0.3.0 refuse the field. */
   readonly isReadOnly?: true
   /** The fencing tokens of the locks that the transaction holds. */
   readonly tokens?: readonly (readonly [resource: string, token: number])[]

@@ -12,6 +12,7 @@ export class WorkerEvents {
   constructor(observer: SqlSagaObserver | undefined, report: Report | undefined, clock: Clock) {
     this.#report = report
     this.#callbacks = guardedObserver(observer, ['parked', 'stalled'])
+    report?.declare('parked', { hasError: false })
     this.#store = report && new Outage(report, 'store', clock)
   }
 

@@ -1,8 +1,9 @@
-import { LockstepError } from '@lockstep/process/async'
+import { isRetryableConflict, LockstepError } from '@lockstep/process/async'
 import { logObserver } from '@lockstep/process/observe'
 import fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
-import { Coordinator } from '../../src/index.ts'
+import { warnings } from '../../../../test/warnings.ts'
+import { Coordinator, TxError } from '../../src/index.ts'
 import { parseExactJson } from '@lockstep/process/internal'
 import { callService, Service, ServiceCallError } from '../../src/services/index.ts'
 import { MemoryLog, MemoryResource } from '../memory-resource.ts'
@@ -187,4 +188,32 @@ test('a service logs the rollback of a branch that it had prepared', async () =>
   expect(lines[0]).toBe(
     `lockstep tx branch-ended service=stock transaction=${transaction} resource=db outcome=rolled-back`,
   )
+})
+
+test.for([
+  [soldOut, false],
+  [new TxError('rolled-back', 'a vote', { cause: soldOut }), false],
+  [new TxError('row-locked', 'locked'), true],
+] as const)(
+  'behind two services, %s keeps its kind, and is retryable: %s',
+  async ([thrown, is]) => {
+    const { call } = await shopOf(failing(thrown))
+    const error = await call('orders').catch((one: unknown) => one)
+    expect(error).toMatchObject({ code: 'call-failed', kind: 'conflict' })
+    expect(isRetryableConflict(error)).toBe(is)
+  },
+)
+
+test("a service's write in a read-only transaction is refused only if the caller enforces that", async () => {
+  const heard = warnings()
+  const { coordinator, db } = await shopOf(async () => 'sold')
+  const sell = (enforcesReadOnly: boolean) =>
+    coordinator.run(async (shop) => callService(await shop.on('stock'), '/sell'), {
+      isReadOnly: true,
+      enforcesReadOnly,
+    })
+  await sell(false)
+  expect(heard).toEqual([expect.stringContaining('enforcesReadOnly')])
+  await expect(sell(true)).rejects.toThrow('is read-only')
+  expect([...db.ends.values()].filter((end) => end === 'committed')).toHaveLength(1)
 })

@@ -2,7 +2,7 @@
 import { Readable } from 'node:stream'
 import { expect, test } from 'vitest'
 import { Coordinator } from '../../src/index.ts'
-import { tokenIn } from '../../src/services/body.ts'
+import { readBody } from '../../src/services/body.ts'
 import { Service } from '../../src/services/index.ts'
 import { MemoryLog, MemoryResource } from '../memory-resource.ts'
 import { handlerOf, Network, posting, secret } from './network.ts'
@@ -51,5 +51,5 @@ const inPieces = (text: string) =>
 
 test.each([[body], [Readable.from([body])], [inPieces(body)]])(
   'a body of 90,000 bytes is too large, although it has 30,000 characters: %#',
-  (given) => expect(tokenIn(given)).rejects.toMatchObject({ code: 'too-large' }),
+  (given) => expect(readBody(given)).rejects.toMatchObject({ code: 'too-large' }),
 )

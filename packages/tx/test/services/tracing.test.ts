@@ -1,3 +1,5 @@
+import { Transactions } from '@lockstep/framework/transactions'
+import * as traceContext from '@opentelemetry/api'
 import {
   InMemorySpanExporter,
   NodeTracerProvider,
@@ -5,6 +7,9 @@ import {
 } from '@opentelemetry/sdk-trace-node'
 import { afterAll, beforeEach, expect, onTestFinished, test } from 'vitest'
 import { Coordinator, Saga, Sagas } from '../../src/index.ts'
+import { callService, Service } from '../../src/services/index.ts'
+import { GlobalTransactionManager } from '../../src/transaction-manager.ts'
+import { handlerOf, Network, secret } from '../across/network.ts'
 import { MemoryLog, MemoryResource } from '../memory-resource.ts'
 import { SagaDisk } from '../saga/memory-saga-store.ts'
 
@@ -89,4 +94,55 @@ test('steps and their undoing are children of the saga', async () => {
     'saga > undo hotel',
     '> saga lockstep/test/life1/1 trip rolled-back failed',
   ])
+})
+
+test('each of several concurrent purchases is one trace, although they share phase-two requests', async () => {
+  const network = new Network()
+  const before = (request: string): void => {
+    if (request === 'finish with commit') tracer.startSpan('confirm').end()
+  }
+  const db = new MemoryResource({ before })
+  const stock = new Service({
+    name: 'stock',
+    resources: { db },
+    secrets: { shop: secret },
+    tracer,
+    traceContext,
+  })
+  const handle = handlerOf(stock, async (joined, { item }) => {
+    if (item === 'tea') throw Object.assign(new Error('no tea'), { code: 'sold-out' })
+    ;(await joined.on('db')).write()
+  })
+  // As in another process, only the request tells of the trace.
+  network.add('stock', (request) =>
+    traceContext.context.with(traceContext.ROOT_CONTEXT, () => handle(request)),
+  )
+  const resources = { stock: network.remote('stock', { traceContext }) }
+  await using coordinator = await Coordinator.open({
+    name: 'shop',
+    resources,
+    log: new MemoryLog(),
+    recoverEveryMs: 1e6,
+    tracer,
+  })
+  const transactions = new Transactions(new GlobalTransactionManager(coordinator))
+  const buy = async (item: string): Promise<void> => {
+    tracer.startSpan('work').end()
+    transactions.afterCompletion(() => tracer.startSpan('hook').end())
+    await callService(await transactions.current().on('stock'), '/take', { item })
+  }
+  await Promise.allSettled(
+    ['tea', 'cup', 'pot', 'jug'].map((item) => transactions.run(() => buy(item))),
+  )
+
+  const traces = Map.groupBy(exporter.getFinishedSpans(), (span) => span.spanContext().traceId)
+  const names = Array.from(traces.values(), (trace) =>
+    trace
+      .map(({ name }) => name.replace('lockstep.tx.', ''))
+      .toSorted()
+      .join(' '),
+  )
+  const sold = 'commit confirm decide hook join phase-two prepare transaction work'
+  expect(names).toEqual(['hook join rollback transaction work', sold, sold, sold])
+  expect(spans()).toContain('transaction > join lockstep/shop/life1/1 xa stock sold-out failed')
 })
