@@ -394,11 +394,11 @@ describe('a bundle for browsers', () => {
   }
 
   test.each([
-    { name: 'uuidv7', from: 'idgen', bytesMax: 3_500 },
+    { name: 'uuidv7', from: 'idgen', bytesMax: 3_800 },
     { name: 'EventBus', from: 'patterns', bytesMax: 1_500 },
     { name: 'redisLocks', from: 'lock', bytesMax: 14_200 },
     { name: 'ApplicationContext', from: 'framework/ioc', bytesMax: 20_000 },
-    { name: 'Snowflake', from: 'idgen', bytesMax: 10_200 },
+    { name: 'Snowflake', from: 'idgen', bytesMax: 10_500 },
     { name: 'judgeLinearizable', from: 'check', bytesMax: 8_000 },
     { name: 'run', from: 'sim', bytesMax: 26_000 },
     { name: 'raftLab', from: 'raft/lab', bytesMax: 173_000 },

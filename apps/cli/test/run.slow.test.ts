@@ -60,16 +60,16 @@ describe('faults', () => {
     expect(await skipped(`#${encodeLink(writeOut(raft, raft.scenario))}`)).not.toEqual([])
   })
 
-  test('an unknown name is refused, and a node beyond the last is a warning', async () => {
+  test('an unknown name is a warning, as is a node beyond the last', async () => {
     await inDirectory(async (directory) => {
       const file = join(directory, 'typo.json')
       await writeFile(
         file,
         JSON.stringify({ ...short, faults: [{ do: 'crash', node: 'm1', at: 1 }] }),
       )
-      const refused = { code: 2, stdout: '', stderr: expect.stringMatching(/faults\[0\].*"m1"/) }
-      expect(await inProcess('run', file)).toEqual(refused)
-      expect(await inProcess('vary', file, 'nodes')).toEqual(refused)
+      const warned = { code: 0, stderr: expect.stringMatching(/faults\[0\].*"m1"/) }
+      expect(await inProcess('run', file)).toMatchObject(warned)
+      expect(await inProcess('vary', file, 'nodes', '3,5', '--seeds', '1')).toMatchObject(warned)
     })
     const link = linkWith([{ do: 'crash', node: 'n4', at: 1 }])
     const warning = expect.stringMatching(/Warning.*"n4"/)

@@ -149,6 +149,7 @@ describe('a service of ids', () => {
     const text = await (await fetch(`${service.url}/metrics`)).text()
     expect(text).toContain('lockstep_ids_issued_total{kind="segment"} 7')
     expect(text).toContain('lockstep_ids_requests_total{status="404"} 1')
+    expect(text).toContain('lockstep_ids_refused_total{kind="snowflake",code="lease-lost"} 0')
     expect(text).toContain('lockstep_ids_load_duration_seconds_count{kind="segment"} ')
   })
 

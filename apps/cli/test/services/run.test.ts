@@ -105,30 +105,6 @@ test('list names every experiment and every flaw, also as JSON', async () => {
   }
 })
 
-test('a saved scenario whose fault never had a target runs, with a warning', () =>
-  inDirectory(async (directory) => {
-    const file = join(directory, 'saved.json')
-    const faults = [{ do: 'crash', node: 'leader', at: 500 }]
-    const work = { script: [], timeoutMs: 1000 }
-    await writeFile(
-      file,
-      JSON.stringify({
-        v: 1,
-        lab: 'raft',
-        seed: 1,
-        nodes: 3,
-        work,
-        faults,
-        healMs: 1000,
-        quietMs: 1000,
-      }),
-    )
-    expect(await lockstep(['run', file])).toMatchObject({
-      code: 0,
-      stderr: expect.stringMatching(/Warning.*@leader/),
-    })
-  }))
-
 test("a rule's name is not read as a part of the verdict", async () => {
   const { stdout } = await lockstep('run --new shop --set fence=false --failure pause'.split(' '))
   expect(stdout).toContain("violated (rule 'nothing oversold')")

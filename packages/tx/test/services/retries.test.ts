@@ -83,7 +83,7 @@ for (const kind of ['postgres', 'mariadb'] as const) {
         await pass(token)
       }
       const run = (token: number) =>
-        sql.transactions.run(() => readAndPass(token), { retries: 3, isolation: 'repeatable-read' })
+        sql.transactions.run(() => readAndPass(token), { retries: 3, isolation: 'repeatable read' })
       await run(2)
       await expect(run(1)).rejects.toMatchObject({ code: 'lost' })
       expect(attempts).toBe(3)
