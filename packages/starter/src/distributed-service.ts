@@ -220,7 +220,10 @@ function transactionBeans(
     beanMethod(
       Transactions,
       [Coordinator],
-      (opened) => new ServiceTransactions(new GlobalTransactionManager(opened, { mode })),
+      (opened) =>
+        new ServiceTransactions(
+          new GlobalTransactionManager(opened, { mode, enforcesReadOnly: true }),
+        ),
     ),
   ]
 }

@@ -1,11 +1,19 @@
-import type { ObservedEvent, Observer } from '../../src/observe/index.ts'
+import { expect } from 'vitest'
+import type { DeclaredEvent, ObservedEvent, Observer } from '../../src/observe/index.ts'
 
-/** Keeps every event. */
+/** Keeps every event, and fails the test if a failure was not declared. */
 export class RecordingObserver implements Observer {
   readonly events: ObservedEvent[] = []
+  readonly #declared = new Set<string>()
+
+  onDeclare({ name, hasError }: DeclaredEvent): void {
+    this.#declared.add(`${name} ${hasError}`)
+  }
 
   onEvent(event: ObservedEvent): void {
     this.events.push(event)
+    if (event.level === 'warn' || event.level === 'error')
+      expect.soft([...this.#declared]).toContain(`${event.name} ${event.error !== undefined}`)
   }
 
   /** The names of the events that a log would show. */

@@ -6,15 +6,25 @@ import { LeasedSnowflake } from '@lockstep/idgen'
 import { type Lock, type Locks, memoryLocks } from '@lockstep/lock'
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { outsideTransaction } from '@lockstep/tx/orm'
+import * as traceContext from '@opentelemetry/api'
+import {
+  InMemorySpanExporter,
+  NodeTracerProvider,
+  SimpleSpanProcessor,
+} from '@opentelemetry/sdk-trace-node'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import {
   createTables,
   currentTransactionId,
   distributedService,
+  Messages,
   twoPhaseAction,
 } from '../../src/index.ts'
 import { memoryLog, modes } from '../one-service.ts'
 import { newDatabase, poolAt, read, tables, twoServices, write } from './two-services.ts'
+
+const exporter = new InMemorySpanExporter()
+new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] }).register()
 
 const patiently = { timeout: 20_000 }
 
@@ -68,6 +78,39 @@ describe.skipIf(!kinds.every(hasServer)).for(kinds)('two services on %s', (kind)
       }
       expect(calls.splice(0)).toEqual(['take', first, 'take', ...undone[mode]])
     }
+  })
+
+  test('one purchase is one trace, with its lock, its call and its phase two', async () => {
+    const tracer = traceContext.trace.getTracer('shop')
+    const { sell, take } = await twoServices(server, memoryLocks({ tracer }), {
+      tracer,
+      traceContext,
+    })
+    exporter.reset()
+    await sell(() => take().then(() => tracer.startSpan('work').end()))
+    const spans = exporter.getFinishedSpans()
+    const parts = ['lock.acquire', 'tx.transaction', 'tx.join', 'tx.phase-two']
+    expect(spans.map(({ name }) => name.replace('lockstep.', ''))).toEqual(
+      expect.arrayContaining([...parts, 'work']),
+    )
+    expect(new Set(spans.map((span) => span.spanContext().traceId)).size).toBe(1)
+  })
+
+  test("a called service's message leaves only with its caller's commit", async () => {
+    const published: string[] = []
+    const outbox = { publish: async ({ id }: { id: string }) => published.push(id), pauseMs: 10 }
+    const { transactions, sell, take, hooks, stock } = await twoServices(server, memoryLocks(), {
+      outbox,
+    })
+    for (const mode of modes) {
+      const run = (id: string, work: () => Promise<unknown>) => {
+        hooks.afterRead = () => stock.getBean(Messages).send({ id, topic: 'stock', body: null })
+        return transactions.run(() => sell(work), { mode })
+      }
+      await expect(run('never', () => failing(take()))).rejects.toThrow('no money')
+      await run(mode, take)
+    }
+    await expect.poll(() => published, patiently).toEqual(modes)
   })
 
   test('a lock outlasts the commit, also that of a transaction which its method has joined', async () => {

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { component } from '@lockstep/framework/ioc'
 import { SqlSessionTemplate } from '@lockstep/framework/sql-session'
+import { Transactions } from '@lockstep/framework/transactions'
 import { memoryLocks } from '@lockstep/lock'
 import { withoutTransactions } from '@lockstep/process/internal'
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
@@ -114,6 +115,12 @@ describe.skipIf(!kinds.every(hasServer)).for(kinds)('retries on %s', (kind) => {
           ? { ends: [undefined, undefined], runs: 4, paid: 4 }
           : { ends: ['conflict', 'conflict'], runs: 3, paid: 2 },
       )
+      await shop.update('update till set paid = 0')
+      const work = () => service.value('select id from till').then(add)
+      await Promise.all(
+        [1, 2, 3, 4].map(() => service.context.getBean(Transactions).run(work, { retries: 3 })),
+      )
+      expect(await shop.effects()).toMatchObject({ paid: 4 })
     },
   )
 })

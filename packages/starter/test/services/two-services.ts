@@ -49,7 +49,11 @@ export async function newDatabase(server: RunningServer): Promise<string> {
   return server.url.replace(/\w+$/, name)
 }
 
-export async function twoServices(server: RunningServer, locks: Locks = memoryLocks()) {
+export async function twoServices(
+  server: RunningServer,
+  locks: Locks = memoryLocks(),
+  options = {},
+) {
   /** The methods that have run. */
   const calls: string[] = []
   const hooks = {
@@ -98,7 +102,7 @@ export async function twoServices(server: RunningServer, locks: Locks = memoryLo
   }
   const events: ObservedEvent[] = []
   const observer = { onEvent: (event: ObservedEvent) => void events.push(event) }
-  const common = { modes, tables, observer }
+  const common = { modes, tables, observer, ...options }
   const stockUrl = await newDatabase(server)
   const startStock = (own: { locks?: Locks } = {}) => {
     const database = poolAt(stockUrl)
@@ -147,6 +151,7 @@ export async function twoServices(server: RunningServer, locks: Locks = memoryLo
     hooks,
     events,
     shop,
+    stock,
     transactions: shop.getBean(Transactions),
     sell: <Value>(work: () => Promise<Value>) => shop.getBean(Shop).sell(work),
     take: () => shop.getBean(RemoteServices).call('stock', '/take'),

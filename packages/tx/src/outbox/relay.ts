@@ -51,6 +51,7 @@ export async function runRelay(
   const failed = guarded('failed', options.failed ?? (() => undefined))
   const deadLettered = guarded('deadLettered', options.deadLettered ?? (() => undefined))
   const report = reportTo(options.observer, 'outbox')
+  report?.declare('dead-lettered')
   const outage = report && new Outage(report, 'relay', clock)
   const backoff = { firstMs: Math.max(1, pauseMs), longestMs: Math.max(pauseMsMax, pauseMs) }
   let stuck = { key: '', failures: 0 }

@@ -12,6 +12,7 @@ export class SagaEvents {
 
   constructor(observer: SagaObserver | undefined, clock: Clock) {
     this.report = reportTo(observer, 'saga')
+    for (const name of ['compensating', 'stopped']) this.report?.declare(name)
     this.#callbacks = guardedObserver(observer, ['failed', 'undoing', 'ended'])
     this.#retries = this.report && new Outages(this.report, 'step', clock)
   }
