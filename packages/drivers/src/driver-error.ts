@@ -10,6 +10,8 @@ export type DriverErrorCode =
   | 'refused'
   /** A table or another object is missing, and the role may not create it. */
   | 'missing-privilege'
+  /** The database has no such value, as for `NaN` or an invalid date. The statement was not sent. */
+  | 'invalid-parameter'
   /** The wait for the only connection timed out. */
   | 'timeout'
 
@@ -18,6 +20,7 @@ const kinds: Readonly<Record<DriverErrorCode, ErrorKind>> = {
   'unsupported-server': 'invalid',
   refused: 'invalid',
   'missing-privilege': 'invalid',
+  'invalid-parameter': 'invalid',
   timeout: 'timeout',
 }
 

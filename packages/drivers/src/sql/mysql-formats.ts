@@ -91,8 +91,11 @@ function isNestedRow(value: unknown): value is Row {
  * character. A hexadecimal literal depends on neither.
  */
 export function safeValue(value: string): string | { toSqlString(): string } {
-  if (!/[^ -~]|['"\\]/.test(value)) return value
+  return /[^ -~]|['"\\]/.test(value) ? { toSqlString: () => hexLiteral(value) } : value
+}
+
+export function hexLiteral(value: string): string {
   const bytes = new platform.TextEncoder().encode(value)
   const digits = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
-  return { toSqlString: () => `_utf8mb4 x'${digits}'` }
+  return `_utf8mb4 x'${digits}'`
 }

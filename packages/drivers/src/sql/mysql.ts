@@ -12,9 +12,13 @@ import {
   safeValue,
   withUnsignedId,
 } from './mysql-formats.ts'
-import { withExactNumbers } from './mysql-numbers.ts'
 import { notePrepared } from './mysql-prepared.ts'
-import type { SqlConnection, SqlDriver, SqlRunner, TextRow } from './port.ts'
+import { bind } from './parameters/mysql-binding.ts'
+import { numericCallsIn, type Select } from './parameters/mysql-orderings.ts'
+import { Repertoire } from './parameters/mysql-repertoire.ts'
+import { syntaxOf } from './parameters/mysql-syntax.ts'
+import { refuseNonValues } from './parameters/non-values.ts'
+import type { SqlConnection, SqlDriver, SqlRunner, SqlValue, TextRow } from './port.ts'
 import { asText } from './text-rows.ts'
 import { isBefore, serverOf, type SqlServer } from './versions.ts'
 
@@ -65,18 +69,22 @@ export function mysqlDriver(
   return driverFor(given, () => adapterOf(given), options?.checksServer)
 }
 
+/** What the connections of one client have learned. */
+interface Known {
+  server: SqlServer | undefined
+  readonly repertoire: Repertoire
+}
+
 function adapterOf(given: MysqlPool | MysqlCallbackPool | MysqlClient): SqlAdapter<MysqlClient> {
   // Converts the callback API of `mysql2` to its promise API.
   const client =
     (given as { promise?(): MysqlPool | MysqlClient }).promise?.() ??
     (given as MysqlPool | MysqlClient)
   const isMysql2 = hasMethods(client, 'escapeId')
-  let server: SqlServer | undefined
-  const probe = probeOf((found) => (server = found))
-  const infersTypes = (): boolean =>
-    server?.product === 'MySQL' && !isBefore(server.version, '8.0.22')
+  const known: Known = { server: undefined, repertoire: new Repertoire() }
+  const probe = probeOf((found) => (known.server = found))
   if (!('getConnection' in client)) {
-    const direct = runnerOf(client, infersTypes)
+    const direct = runnerOf(client, known)
     if (!isMysql2) return statementsOnly(direct)
     const autocommit = autocommitOf(client)
     const isInTransaction = async (): Promise<boolean> => !(await autocommit('do 0')).isCommitted
@@ -85,7 +93,7 @@ function adapterOf(given: MysqlPool | MysqlCallbackPool | MysqlClient): SqlAdapt
   const connect = async (): Promise<SqlConnection<MysqlClient>> => {
     const pooled = await client.getConnection()
     const release = (isBroken: boolean): void => (isBroken ? pooled.destroy() : pooled.release())
-    return connectionOf(runnerOf(pooled, infersTypes), pooled, release)
+    return connectionOf(runnerOf(pooled, known), pooled, release)
   }
   // A pool cluster and its namespaces lack some methods of a pool, but they hand out the same connections.
   const isCluster = 'poolCluster' in client || 'poolNamespace' in client
@@ -101,7 +109,7 @@ function adapterOf(given: MysqlPool | MysqlCallbackPool | MysqlClient): SqlAdapt
     direct:
       querying === undefined
         ? perStatementRunner('mysql', connect)
-        : poolRunner(runnerOf(querying, infersTypes), connect),
+        : poolRunner(runnerOf(querying, known), connect),
     source: {
       type: 'pool',
       size: sizeOf(client),
@@ -164,27 +172,46 @@ function autocommitOf(client: MysqlClient): Autocommit {
   }
 }
 
-function runnerOf(client: MysqlClient, infersTypes: () => boolean): SqlRunner {
-  const isMysql2 = hasMethods(client, 'escapeId')
+function infersTypes({ server }: Known): boolean {
+  return server?.product === 'MySQL' && !isBefore(server.version, '8.0.22')
+}
+
+function runnerOf(client: MysqlClient, known: Known): SqlRunner {
+  const isMysql2 = hasMethods(client, 'escapeId') || hasMethods(client, 'escape')
+  // Otherwise the client rounds an integer above 2^53, such as a Snowflake ID. This returns it as a string.
+  const statementOf = (sql: string): string =>
+    (isMysql2 ? { sql, supportBigNumbers: true } : sql) as string
+  const prepared = (sql: string, values: readonly SqlValue[]): Promise<MysqlReply> => {
+    const statement = statementOf(sql)
+    notePrepared(client, statement)
+    return (client as Required<MysqlClient>).execute(statement, [...values] as string[])
+  }
+  const select: Select = async (sql, values) =>
+    asText(plainResult(await prepared(sql, values))).rows
+  // A pool for ORMs is not probed.
+  const askIfInfersTypes = async (): Promise<boolean> => {
+    known.server ??= probeIn((await select(probeSql, []))[0] ?? {}).server
+    return infersTypes(known)
+  }
+  const send = async (sql: string, values: readonly SqlValue[]): Promise<MysqlReply> => {
+    refuseNonValues(values, 'mysql')
+    // Not every statement can be prepared.
+    if (values.length === 0 || client.execute === undefined)
+      return client.query(statementOf(sql), [...values] as string[])
+    const syntax = syntaxOf(sql)
+    const bound = bind(syntax, values, {
+      infersTypes: infersTypes(known),
+      numericCalls: await numericCallsIn(syntax, values, select, askIfInfersTypes),
+      unencodable: await known.repertoire.unencodable(client, values, select),
+    })
+    return prepared(bound.sql, bound.values)
+  }
   return {
     dialect: 'mysql',
     query: async (sql, values = []) => {
       const safe = values.map((value) => (isMysql2 ? safeValue(value) : value))
       return asText(plainResult(await client.query(sql, safe as string[])))
     },
-    // A prepared statement keeps the values apart from the text. Not every statement can be prepared.
-    execute: async (text, unbound = []) => {
-      const { sql, values } =
-        client.execute === undefined
-          ? { sql: text, values: unbound }
-          : withExactNumbers(text, unbound, infersTypes())
-      const given = [...values] as string[]
-      // Otherwise the client rounds an integer above 2^53, such as a Snowflake ID. This returns it as a
-      // string.
-      const statement = (isMysql2 ? { sql, supportBigNumbers: true } : sql) as string
-      if (given.length > 0) notePrepared(client, statement)
-      const prepared = given.length === 0 ? undefined : client.execute?.(statement, given)
-      return withUnsignedId(resultOf(await (prepared ?? client.query(statement, given))))
-    },
+    execute: async (sql, values = []) => withUnsignedId(resultOf(await send(sql, values))),
   }
 }

@@ -43,6 +43,8 @@ export interface SqlRunner extends SqlStatements {
    * Runs one of the application's statements. Rows follow the client's settings, but no integer is rounded. In MySQL
    * and MariaDB, a number, a bigint or a decimal string is as exact as its literal, and the rows of a procedure are
    * those of all its selects.
+   *
+   * @throws {DriverError} `invalid-parameter`.
    */
   execute(sql: string, values?: readonly SqlValue[]): Promise<SqlResult>
 }

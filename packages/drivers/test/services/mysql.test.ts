@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { sqlDriver } from '../../src/index.ts'
 import { sqlCases } from '../sql-cases.ts'
 import { executeCases } from './mysql-execute-cases.ts'
+import { literalCases } from './mysql-literal-cases.ts'
 
 const autocommit = (connection) => void connection.query('set autocommit = 1')
 
@@ -47,6 +48,9 @@ describe.skipIf(!hasServer('mariadb'))(
 
     describe('the statements of an application', () => {
       executeCases(() => pool({ connectionLimit: 1 }).on('connection', autocommit))
+      literalCases((options) =>
+        pool({ ...options, connectionLimit: 1 }).on('connection', autocommit),
+      )
     })
 
     test('a commit does not close its connection, and a pool tells its size', async () => {

@@ -10,6 +10,8 @@ export interface MappedStatement<P> {
   readonly id: string
   /** The SQL around the parameters: `texts.length = values.length + 1`. */
   readonly texts: readonly string[]
+  /** The SQL type of each parameter that has a `jdbcType`. */
+  readonly types?: readonly (string | undefined)[]
   /** @throws {SqlSessionError} `invalid-parameter` */
   readonly valuesOf: (parameters: P) => readonly SqlParameter[]
   readonly cache: SharedCache | undefined

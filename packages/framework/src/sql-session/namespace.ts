@@ -1,6 +1,7 @@
 import { checkOptions, option } from '@lockstep/process/async'
 import type { SharedCache } from './cache/cache.ts'
 import type { Row, SqlValue } from './data-source.ts'
+import { sqlTypes } from './jdbc-types.ts'
 import type {
   MappedStatement,
   SelectStatement,
@@ -25,7 +26,8 @@ export interface SelectOptions<R> {
 /**
  * Statements that belong together, like one mapper file of MyBatis.
  *
- * In a statement, `#{name}` stands for a parameter. Its value never becomes a part of the SQL text.
+ * In a statement, `#{name}` stands for a parameter. Its value is never read as SQL. `#{name, jdbcType=DECIMAL}` also
+ * states its type: `DECIMAL`, `NUMERIC`, `INTEGER`, `BIGINT`, `DOUBLE` or `VARCHAR`.
  */
 export class Namespace {
   readonly #name: string
@@ -74,16 +76,27 @@ export class Namespace {
     const id = `${this.#name}.${name}`
     if (this.#ids.has(id))
       throw new SqlSessionError('invalid-mapping', `${id} is defined twice; choose another name`)
-    const parts = sql.split(/#\{(\w+)\}/)
-    const texts = parts.filter((_, at) => at % 2 === 0)
-    const names = parts.filter((_, at) => at % 2 === 1)
+    const parts = sql.split(/#\{(\w+)(?:\s*,\s*jdbcType\s*=\s*(\w+)\s*)?\}/)
+    const texts = parts.filter((_, at) => at % 3 === 0)
+    const names = parts.filter((_, at) => at % 3 === 1)
+    const types = names.map((_, at) => sqlTypeOf(id, parts[3 * at + 2]))
     if (texts.some((text) => text.includes('#{')))
-      throw new SqlSessionError('invalid-mapping', `${id} has a malformed parameter; write #{name}`)
+      throw new SqlSessionError(
+        'invalid-mapping',
+        `${id} has a malformed parameter; write #{name} or #{name, jdbcType=DECIMAL}`,
+      )
     this.#ids.add(id)
     const valuesOf = (parameters: unknown): readonly SqlParameter[] =>
       names.map((one) => parameterOf(id, one, parameters))
-    return { id, texts, valuesOf, cache: this.#cache, flushCache }
+    return { id, texts, types, valuesOf, cache: this.#cache, flushCache }
   }
+}
+
+function sqlTypeOf(id: string, jdbcType: string | undefined): string | undefined {
+  if (jdbcType === undefined) return undefined
+  if (sqlTypes.has(jdbcType)) return sqlTypes.get(jdbcType)
+  const message = `${id} has the jdbcType ${jdbcType}; leave it out, or use one of ${[...sqlTypes.keys()].join(', ')}`
+  throw new SqlSessionError('invalid-mapping', message)
 }
 
 function parameterOf(id: string, name: string, parameters: unknown): SqlParameter {

@@ -1,4 +1,5 @@
 import type { DataSource, SqlValue } from './data-source.ts'
+import { typedValue } from './jdbc-types.ts'
 import type { MappedStatement, SelectStatement, SqlParameter } from './mapped-statement.ts'
 import { SqlSessionError } from './sql-session-error.ts'
 import { shapeOf } from './statement-shape.ts'
@@ -48,15 +49,26 @@ export function boundSql<P>(
       ? refuse(`a statement has at most ${valuesMax} values; split the list`)
       : source.placeholder(values.push(value as SqlValue))
   const placeholders = statement.valuesOf(parameters).map((value, at) => {
-    if (!Array.isArray(value)) return placeholderFor(value)
+    const type = statement.types?.[at]
+    const expressionFor = (item: SqlValue): string => {
+      if (type === undefined) return placeholderFor(item)
+      const [sql, typed] =
+        typedValue(item, type, source.dialect) ??
+        refuse(
+          `parameter ${at + 1} is not a value of the type ${type}; check it, or change its jdbcType`,
+        )
+      return sql.replace('?', () => placeholderFor(typed))
+    }
+    if (!Array.isArray(value)) return expressionFor(value as SqlValue)
     if (isList[at] === true) {
       return (
-        value.map(placeholderFor).join(', ') || refuse('SQL has no empty list; leave the call out')
+        value.map(expressionFor).join(', ') || refuse('SQL has no empty list; leave the call out')
       )
     }
-    return source.dialect === 'postgres'
+    if (source.dialect !== 'postgres') return refuse('a list belongs in: in (#{name})')
+    return type === undefined
       ? placeholderFor(value)
-      : refuse('a list belongs in: in (#{name})')
+      : `cast(${placeholderFor(value)} as ${type}[])`
   })
   return {
     sql: statement.texts.reduce((sql, text, at) => sql + placeholders[at - 1] + text),

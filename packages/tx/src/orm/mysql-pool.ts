@@ -21,6 +21,7 @@ type Options = Readonly<Record<string, unknown>>
 /** The subset of a `mysql2` callback or promise pool that this file uses. */
 interface RealPool extends Record<Method, Send> {
   readonly config?: { readonly connectionConfig?: { readonly timezone?: string } }
+  escape(value: unknown): string
   escapeId(name: string): string
   getConnection(callback?: (error: unknown, connection: Record<Method, Send>) => void): unknown
 }
@@ -57,7 +58,7 @@ export function mysqlOrmPool<Core extends object>(
   const core = pool.pool as RealPool
   return proxyPool(pool.pool, driver, {
     ...withCallbacks(core, resolver, {}),
-    promise: () => markAsProxyOf(driver, withPromises(pool as object as RealPool, resolver)),
+    promise: () => markAsProxyOf(driver, withPromises(pool as object as RealPool, core, resolver)),
     inSession: resolver.inSession,
     module: {
       createPool: (settings: Options) =>
@@ -97,7 +98,7 @@ function withCallbacks(core: RealPool, resolver: BranchResolver, options: Option
   }
 }
 
-function withPromises(pool: RealPool, resolver: BranchResolver): object {
+function withPromises(pool: RealPool, core: RealPool, resolver: BranchResolver): object {
   const sender =
     (method: Method): Send =>
     (...statement) =>
@@ -109,9 +110,15 @@ function withPromises(pool: RealPool, resolver: BranchResolver): object {
       const branchConnection = resolver.currentConnection()
       if (branchConnection === undefined) return await pool.getConnection()
       const connection = connectionOn((...sent) => branchConnection.run(...sent), {}).promise()
-      // By this method a driver knows `mysql2`, which it must ask not to round big integers.
-      return { ...connection, escapeId: (name: string) => pool.escapeId(name) }
+      // A driver reads the character set from `config`.
+      return {
+        ...connection,
+        escapeId: (name: string) => pool.escapeId(name),
+        config: core.config?.connectionConfig,
+      }
     },
+    // By this method or `escapeId` a driver knows `mysql2`, which must not round integers or escape with backslashes.
+    escape: (value: unknown) => pool.escape(value),
     end: () => Promise.resolve(),
   }
 }

@@ -1,0 +1,120 @@
+/**
+ * Gives each parameter of a prepared statement the type of its literal.
+ *
+ * `mysql2` binds a number as a double, and a bigint as a string. MySQL also keeps a parameter's type from one execution
+ * to the next. So the statement states the type of each value, and values of other types get another statement.
+ *
+ * The values stay out of the SQL. No quoted string means the same under every `sql_mode` and character set, a
+ * hexadecimal one lacks the connection's collation, and the text protocol cuts a `FLOAT` to six digits.
+ */
+import { hexLiteral } from '../mysql-formats.ts'
+import type { SqlValue } from '../port.ts'
+import { type Edit, singleComparisons } from './mariadb-lists.ts'
+import type { Placeholder, Role, Syntax } from './mysql-syntax.ts'
+import { nonValueError } from './non-values.ts'
+import { exactTypeOf, numeralOf } from './numerals.ts'
+
+/** What only the server knows about a statement and its values. */
+export interface ServerFacts {
+  /** Whether it is known to give a parameter the type of the column that it is compared with. */
+  readonly infersTypes: boolean
+  /** The calls of `GREATEST` and `LEAST` that order numbers. */
+  readonly numericCalls: ReadonlySet<string | undefined>
+  /** The strings that the connection's character set cannot carry. */
+  readonly unencodable: ReadonlySet<SqlValue>
+}
+
+export interface Bound {
+  readonly sql: string
+  readonly values: readonly SqlValue[]
+}
+
+/** What replaces a placeholder. A literal has no value. */
+type Binding = readonly [sql: string] | readonly [sql: string, value: SqlValue]
+
+/** @throws {DriverError} `invalid-parameter` for an infinity that could be stored. */
+export function bind(syntax: Syntax, values: readonly SqlValue[], facts: ServerFacts): Bound {
+  const { sql, placeholders } = syntax
+  // The server reports the mismatch.
+  if (placeholders.length !== values.length) return { sql, values }
+  const edits = facts.infersTypes ? [] : singleComparisons(syntax, values)
+  const sent = values.flatMap((value, position) => {
+    const placeholder = placeholders[position] as Placeholder
+    if (isStorableInfinity(value, placeholder, syntax)) throw nonValueError(value, position)
+    const { at, role, call } = placeholder
+    const [text, ...bound]: Binding = facts.unencodable.has(value)
+      ? [` ${hexLiteral(String(value))} `]
+      : bindingOf(value, facts.numericCalls.has(call) ? 'operand' : role)
+    // A placeholder needs no space after a keyword, but its replacement does.
+    const space = /\w/.test(sql.charAt(at - 1)) ? ' ' : ''
+    if (text !== '?') edits.push({ start: at, end: at + 1, text: space + text })
+    return bound
+  })
+  return { sql: edited(sql, edits), values: sent }
+}
+
+/** An infinity works as an open bound: in a comparison, and in the call that never chooses it. */
+function isStorableInfinity(
+  value: SqlValue,
+  { role, call, at }: Placeholder,
+  { sql }: Syntax,
+): boolean {
+  if (typeof value !== 'number' || Number.isFinite(value) || role === 'compared') return false
+  return (
+    call === undefined || /least\s*$/i.test(sql.slice(0, sql.lastIndexOf(call, at))) !== value > 0
+  )
+}
+
+function bindingOf(value: SqlValue, role: Role): Binding {
+  if (typeof value === 'string') return stringBinding(value, role)
+  if (typeof value === 'number' || typeof value === 'bigint') return numberBinding(value, role)
+  if (typeof value === 'boolean') return ['(cast(? as signed) is true)', value ? '1' : '0']
+  if (value instanceof Uint8Array) return ['cast(? as binary)', value]
+  return value instanceof Date ? ['? /* date */', value] : ['?', value]
+}
+
+function numberBinding(value: number | bigint, role: Role): Binding {
+  const numeral = numeralOf(value)
+  if (role === 'limit' && /^\d+$/.test(numeral)) return ['?', numeral]
+  if (role === 'limit' || role === 'constant') return [`${numeral} `]
+  if (typeof value === 'bigint') {
+    // A string is compared exactly with any column. A number and a `VARCHAR` would be two doubles, without an index.
+    const staysString = role === 'compared' || role === 'returned'
+    return (staysString ? undefined : exactBinding(numeral)) ?? ['?', value]
+  }
+  // MySQL compares an infinity wrongly.
+  if (!Number.isFinite(value)) return ['(? + 0e0)', Math.sign(value) * Number.MAX_VALUE]
+  // A `DECIMAL` would come back as a string. Above 2^53, only a number that is stored needs all its digits.
+  const isExact = Math.abs(value) <= (role === 'other' ? 1e20 : Number.MAX_SAFE_INTEGER)
+  return (
+    (isExact && role !== 'returned' ? exactBinding(numeral) : undefined) ?? [
+      '? /* double */',
+      value,
+    ]
+  )
+}
+
+/** An integer, a date or a JSON document, which loses nothing if MySQL gives it the type of such a column. */
+const typedString = /^(?:0$|-?[1-9]\d*$|\d{4}-\d\d-\d\d|[[{])/
+
+function stringBinding(value: string, role: Role): Binding {
+  // The server would convert it to a double, and round the other operand too.
+  if (role === 'operand') return exactBinding(value) ?? ['concat(?)', value]
+  if (role !== 'alternative' || typedString.test(value)) return ['?', value]
+  // In `ifnull(amount, ?)`, MySQL would turn 'none' into 0.
+  return [/^-?(?:0|[1-9]\d*)\.\d+$/.test(value) ? '? /* decimal */' : 'concat(?)', value]
+}
+
+function exactBinding(numeral: string): Binding | undefined {
+  const type = exactTypeOf(numeral)
+  return type === undefined ? undefined : [`cast(? as ${type})`, numeral]
+}
+
+function edited(sql: string, edits: readonly Edit[]): string {
+  let [result, done] = ['', 0]
+  for (const { start, end, text } of edits.toSorted((a, b) => a.start - b.start)) {
+    result += sql.slice(done, start) + text
+    done = end
+  }
+  return result + sql.slice(done)
+}

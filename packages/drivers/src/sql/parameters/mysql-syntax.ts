@@ -1,0 +1,154 @@
+/** Finds the role that MySQL's grammar gives each placeholder. A role never depends on the type of a column. */
+import { codeOf } from '../sql-code.ts'
+
+export type Role =
+  /** A `LIMIT` or an `OFFSET`, which takes a placeholder but no expression. */
+  | 'limit'
+  /** A count of a window, or a position in `ORDER BY`. Only a literal works there on every server. */
+  | 'constant'
+  /** An operand of arithmetic, which the server converts to a number whatever it is. */
+  | 'operand'
+  | 'compared'
+  /** An argument of `GREATEST` or `LEAST`. */
+  | 'ordered'
+  /** One of several results that get a common type, as in `COALESCE`. */
+  | 'alternative'
+  /** A whole column of the statement's result. */
+  | 'returned'
+  | 'other'
+
+/** A token in lower case, and its offset in the statement. */
+export interface Token {
+  readonly text: string
+  readonly at: number
+}
+
+export interface Placeholder {
+  /** Its position among the tokens. */
+  readonly index: number
+  readonly at: number
+  readonly role: Role
+  /** If it is `ordered`, the SQL of all arguments of that call. */
+  readonly call?: string
+}
+
+export interface Syntax {
+  readonly sql: string
+  readonly tokens: readonly Token[]
+  readonly placeholders: readonly Placeholder[]
+}
+
+/** How far the scan has come within one pair of brackets. */
+interface Position {
+  readonly clause: string
+  /** The commas since the clause or the brackets began. */
+  readonly commas: number
+  /** The index of the first `=` since the last of these commas. */
+  readonly equals?: number
+}
+
+/** A placeholder, a pair of brackets, or a `CASE` with its `END`. */
+interface Term {
+  readonly first: number
+  last: number
+  readonly position: Position
+  readonly outer: Term | undefined
+}
+
+const words = (text: string): ReadonlySet<string | undefined> => new Set(text.split(' '))
+const clauses = words('select from on where by having limit set update returning')
+const arithmetic = words('+ - * / % div mod')
+const comparesNext = words('= < > between and case when')
+const comparesPrevious = words('= < > ! not in between like regexp rlike')
+const beginsItem = words('( , then else select distinct')
+const numericFunctions = words('abs avg ceil ceiling floor mod round sign sum truncate')
+const choosingFunctions = words('coalesce if ifnull nullif')
+/** The argument of each window function that is a count. */
+const counts = new Map(Object.entries({ ntile: 0, nth_value: 1, lag: 1, lead: 1 }))
+
+const [cachedMax, cachedLengthMax] = [500, 4_000]
+const cache = new Map<string, Syntax>()
+
+export function syntaxOf(sql: string): Syntax {
+  const known = cache.get(sql)
+  if (known !== undefined) return known
+  const found = codeOf(sql, 'mysql').matchAll(/[\w$.@\P{ASCII}]+|\S/gu)
+  const tokens = Array.from(found, (one) => ({ text: one[0].toLowerCase(), at: one.index }))
+  const texts = tokens.map(({ text }) => text)
+  const returnsItems = !texts.includes('union') && ['select', 'with'].includes(texts[0] ?? '')
+  const placeholders = placeholdersIn(texts).map((term): Placeholder => {
+    const [role, call] = roleOf(texts, term)
+    return {
+      index: term.first,
+      at: (tokens[term.first] as Token).at,
+      role: role === 'returned' && !returnsItems ? 'alternative' : role,
+      ...(call && { call: sql.slice(tokens[call.first]?.at, tokens[call.last]?.at) }),
+    }
+  })
+  const syntax = { sql, tokens, placeholders }
+  if (cache.size === cachedMax) cache.clear()
+  if (sql.length <= cachedLengthMax) cache.set(sql, syntax)
+  return syntax
+}
+
+function placeholdersIn(texts: readonly string[]): readonly Term[] {
+  const placeholders: Term[] = []
+  let outer: Term | undefined
+  let position: Position = { clause: '', commas: 0 }
+  for (const [index, text] of texts.entries()) {
+    if (text === '?') placeholders.push({ first: index, last: index, position, outer })
+    else if (clauses.has(text)) position = { clause: text, commas: 0 }
+    else if (text === ',') position = { clause: position.clause, commas: position.commas + 1 }
+    else if (text === '=') position = { equals: index, ...position }
+    else if (text === '(' || text === 'case') {
+      outer = { first: index, last: index, position, outer }
+      position = { clause: '', commas: 0 }
+    } else if (outer !== undefined && text === (texts[outer.first] === 'case' ? 'end' : ')')) {
+      outer.last = index
+      position = outer.position
+      outer = outer.outer
+    }
+  }
+  return placeholders
+}
+
+type Finding = readonly [role: Role, call?: Term]
+
+function roleOf(texts: readonly string[], { first, last, position, outer }: Term): Finding {
+  const [before, after] = [texts[first - 1], texts[last + 1]]
+  const { clause, commas, equals } = position
+  if (clause === 'limit' || before === 'offset') return ['limit']
+  if (texts[first - 2] === 'fetch' || after === 'preceding' || after === 'following')
+    return ['constant']
+  if (arithmetic.has(after) && texts[last + 2] === 'interval') return ['other']
+  if (arithmetic.has(before) || arithmetic.has(after)) return ['operand']
+  if (comparesPrevious.has(after)) return ['compared']
+  const isAssigned = (clause === 'set' || clause === 'update') && equals === first - 1
+  if (isAssigned || after === 'collate' || after === 'is') return ['other']
+  if (comparesNext.has(before)) return ['compared']
+  if (clause === 'by' && first === last && (before === 'by' || before === ',')) return ['constant']
+  if (!beginsItem.has(before)) return ['other']
+  if (outer !== undefined) return roleOfItem(texts, outer, commas)
+  return [clause === 'select' ? 'returned' : 'other']
+}
+
+/** The role of a whole argument, list item or result of `CASE`. */
+function roleOfItem(texts: readonly string[], group: Term, argument: number): Finding {
+  const isCase = texts[group.first] === 'case'
+  const name = isCase ? '' : (texts[group.first - 1] ?? '')
+  if (name === 'in' || name === 'field' || (name === 'nullif' && argument === 1))
+    return ['compared']
+  if (counts.get(name) === argument) return ['constant']
+  if (numericFunctions.has(name)) return ['operand']
+  if (name === 'greatest' || name === 'least') return ['ordered', group]
+  const isChoice = isCase || choosingFunctions.has(name) || texts[group.first + 1] === 'select'
+  const isCall =
+    /^\w/.test(name) &&
+    ![arithmetic, comparesNext, beginsItem, clauses].some((set) => set.has(name))
+  if (isCall && !isChoice && name !== 'row') return ['other']
+  // The group passes its value on.
+  const outside = roleOf(texts, { ...group, first: group.first - Number(isCall) })
+  return !isChoice || outside[0] === 'operand' || outside[0] === 'ordered'
+    ? outside
+    : ['alternative']
+}
