@@ -17,6 +17,8 @@ export interface Executor {
   clearLocalCache(): void
   /** Whether the session holds a connection, for which others may be waiting. */
   readonly hasConnection: boolean
+  /** Whether a statement had ended the transaction before the latest commit or rollback. */
+  readonly hasEndedEarly?: boolean
 }
 
 /** How long the first-level cache keeps a result. */
@@ -35,6 +37,10 @@ export class BaseExecutor implements Executor {
 
   get hasConnection(): boolean {
     return this.#transaction.hasConnection
+  }
+
+  get hasEndedEarly(): boolean {
+    return this.#transaction.hasEndedEarly
   }
 
   async query(query: Query, key: string): Promise<readonly Row[]> {

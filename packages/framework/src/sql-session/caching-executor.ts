@@ -72,17 +72,18 @@ export class CachingExecutor implements Executor {
     try {
       await this.delegate.commit()
     } catch (error) {
-      // The database may have committed. Empty caches are right in both cases.
-      this.#caches?.dropResults()
-      await this.#takeCaches()?.commit()
+      await this.#clearChanged()
       throw error
     }
+    // A procedure may have rolled back what the results show.
+    if (this.delegate.hasEndedEarly === true) this.#caches?.dropResults()
     await this.#publish()
   }
 
   async rollback(isDirty: boolean): Promise<void> {
     this.#hasLock = false
     await this.delegate.rollback(isDirty)
+    if (this.delegate.hasEndedEarly === true) await this.#clearChanged()
     // A session without changes has read committed rows only. It may still publish them.
     const caches = isDirty ? this.#takeCaches() : this.#caches
     caches?.release()
@@ -90,6 +91,7 @@ export class CachingExecutor implements Executor {
 
   async close(isDirty: boolean): Promise<void> {
     await this.delegate.close(isDirty)
+    if (this.delegate.hasEndedEarly === true) await this.#clearChanged()
     if (isDirty) this.#takeCaches()?.release()
     else await this.#publish()
   }
@@ -105,6 +107,12 @@ export class CachingExecutor implements Executor {
     this.#caches ??= new TransactionalCaches()
     if (cache !== undefined && flushCache) this.#caches.clear(cache)
     return this.#caches
+  }
+
+  /** The database may have committed. Empty caches are right in both cases. */
+  async #clearChanged(): Promise<void> {
+    this.#caches?.dropResults()
+    await this.#takeCaches()?.commit()
   }
 
   async #publish(): Promise<void> {

@@ -1,6 +1,7 @@
 import { InvalidOptionError } from '@lockstep/process/async'
 import type { Isolation } from '../transactions/isolation.ts'
 import type { DataSource, SqlConnection, SqlResult } from './data-source.ts'
+import { type EarlyEndGuard, earlyEndGuardOf, warnOfEarlyEnd } from './early-end.ts'
 import { globalTransactionOf } from './global-transaction.ts'
 import type { BoundSql } from './query.ts'
 import { SqlSessionError } from './sql-session-error.ts'
@@ -29,6 +30,9 @@ export class Transaction {
   readonly #branchBeginStatements: readonly string[]
   #connection: SqlConnection | undefined
   #rollbackOnly: SqlSessionError | undefined
+  /** A global transaction's branch has none, because it refuses what would end it. */
+  #guard: EarlyEndGuard | undefined
+  #hasEndedEarly = false
   #savepoints = 0
 
   constructor(source: DataSource, options: SessionOptions) {
@@ -45,6 +49,11 @@ export class Transaction {
     return this.#connection !== undefined
   }
 
+  /** Whether a statement had ended the transaction before the latest commit or rollback. */
+  get hasEndedEarly(): boolean {
+    return this.#hasEndedEarly
+  }
+
   async execute({ sql, values }: BoundSql): Promise<SqlResult> {
     if (this.#isAutoCommit) return executeAndRelease(await this.#source.connect(), { sql, values })
     if (this.#rollbackOnly !== undefined) throw this.#rollbackOnly
@@ -54,9 +63,12 @@ export class Transaction {
         const isInBranch = globalTransactionOf(this.#source) !== undefined
         const statements = isInBranch ? this.#branchBeginStatements : this.#beginStatements
         for (const statement of statements) await this.#connection.execute(statement, [])
+        if (!isInBranch) this.#guard = earlyEndGuardOf(this.#source, this.#connection, statements)
       }
+      await this.#guard?.beforeStatement(sql)
       return await this.#connection.execute(sql, values)
     } catch (cause) {
+      this.#guard?.onFailure?.(cause)
       const message =
         'a statement has failed, so the transaction cannot commit; roll back and begin again'
       this.#rollbackOnly = new SqlSessionError('rollback-only', message, { cause })
@@ -87,10 +99,22 @@ export class Transaction {
   }
 
   async #end(sql: 'commit' | 'rollback'): Promise<void> {
-    const connection = this.#connection
+    const [connection, guard] = [this.#connection, this.#guard]
     this.#connection = undefined
+    this.#guard = undefined
     this.#rollbackOnly = undefined
-    if (connection !== undefined) await executeAndRelease(connection, { sql, values: [] })
+    let isBroken = true
+    try {
+      await guard?.beforeEnd()
+      await connection?.execute(sql, [])
+      isBroken = false
+    } finally {
+      // A single connection is not closed, so a broken one needs its settings back too.
+      await guard?.restore?.().catch(() => (isBroken = true))
+      connection?.release(isBroken)
+      this.#hasEndedEarly = guard?.endedBy !== undefined
+      if (guard?.endedBy !== undefined) warnOfEarlyEnd(this.#source, guard.endedBy, sql)
+    }
   }
 }
 
