@@ -79,3 +79,9 @@ const denials: ReadonlySet<unknown> = new Set([
 export function isPermissionDenied(error: unknown): boolean {
   return denials.has(Reflect.get(Object(error), 'code'))
 }
+
+/** Whether PostgreSQL or PgBouncer refused a connection because of a limit. */
+export function isTooManyConnections(error: unknown): boolean {
+  const { code, message } = Object(error) as Readonly<Record<string, unknown>>
+  return code === '53300' || (code === '08P01' && /\bconnections\b/.test(String(message)))
+}

@@ -12,6 +12,7 @@ import { Cancellation, type Milliseconds, systemClock } from '@lockstep/process'
 import { hasMethods } from '../methods.ts'
 import { CommonDriver } from './common-driver.ts'
 import { connectionOf } from './connections.ts'
+import { isPermissionDenied, isTooManyConnections } from './failures.ts'
 import type { SqlConnection, SqlDriver } from './port.ts'
 import { type SqlClient, sqlDriver } from './sql-driver.ts'
 import { unwrappedDriver } from './client-proxy.ts'
@@ -53,16 +54,63 @@ const twins = new WeakMap<SqlDriver, SqlDriver>()
 /**
  * The driver of a second pool of `pg` with the same settings and size, for a caller that keeps connections while the
  * application needs its own. The caller must close each one, because nobody ends that pool.
+ *
+ * If the server has no room for a connection beside a full pool, it comes from the application's pool.
  */
 export function twinOf(client: SqlClient): SqlDriver {
   const driver = unwrappedDriver(client)
+  const common = CommonDriver.of(driver)
   const pool = libraryPoolOf(driver)
   // A `connect` that the application has put on its pool may set up each connection, and a twin would lack it.
-  if (pool === undefined || Object.hasOwn(pool, 'connect')) return driver
-  const size = driver.connectionsMax ?? 1
-  const twin = twins.get(driver) ?? sqlDriver(cloneOf(pool, true, size) as object as SqlClient)
+  if (common === undefined || pool === undefined || Object.hasOwn(pool, 'connect')) return driver
+  const twin = twins.get(driver) ?? common.withConnect(connectingBeside(driver, pool))
   twins.set(driver, twin)
   return twin
+}
+
+/** The lowest connection limit of the server, the role and the database. Only the first applies to a superuser. */
+const limitSql = `select case when rolsuper then current_setting('max_connections')::int
+    else least(current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int,
+      nullif(rolconnlimit, -1), nullif(datconnlimit, -1)) end as connections
+  from pg_roles, pg_database where rolname = session_user and datname = current_database()`
+
+function connectingBeside(driver: SqlDriver, pool: LibraryPool): SqlDriver['connect'] {
+  const size = driver.connectionsMax ?? 1
+  const twin = sqlDriver(cloneOf(pool, true, size) as object as SqlClient)
+  let room: number | undefined
+  let taken = 0
+  // Beyond that room the server would refuse the application's pool, which does not wait then.
+  const fits = (count: number): boolean => room === undefined || Math.min(count, size) <= room
+  return async (signal) => {
+    if (!fits(taken + 1)) return driver.connect(signal)
+    taken++
+    let connection: SqlConnection | undefined
+    const release = (isBroken: boolean): void => {
+      taken--
+      connection?.release(isBroken)
+    }
+    try {
+      connection = await twin.connect(signal)
+      room ??= (await connectionLimitOf(connection)) - size
+      if (fits(taken)) return connectionOf(connection, connection.client, release)
+      release(true)
+    } catch (error) {
+      release(true)
+      // Other processes count towards the limit too.
+      if (!isTooManyConnections(error)) throw error
+    }
+    return driver.connect(signal)
+  }
+}
+
+async function connectionLimitOf(connection: SqlConnection): Promise<number> {
+  try {
+    const [row] = (await connection.query(limitSql)).rows
+    return Number(row?.['connections'] ?? Number.POSITIVE_INFINITY)
+  } catch (error) {
+    if (isPermissionDenied(error)) return Number.POSITIVE_INFINITY
+    throw error
+  }
 }
 
 function libraryPoolOf(driver: SqlDriver): LibraryPool | undefined {

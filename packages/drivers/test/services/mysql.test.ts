@@ -3,6 +3,7 @@ import callbacks from 'mysql2'
 import mysql from 'mysql2/promise'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { sqlDriver } from '../../src/index.ts'
+import { withReserve } from '../../src/internal.ts'
 import { sqlCases } from '../sql-cases.ts'
 import { executeCases } from './mysql-execute-cases.ts'
 import { literalCases } from './mysql-literal-cases.ts'
@@ -51,6 +52,21 @@ describe.skipIf(!hasServer('mariadb'))(
       literalCases((options) =>
         pool({ ...options, connectionLimit: 1 }).on('connection', autocommit),
       )
+    })
+
+    test('a statement waits for its pool when the server refuses the reserve connection', async () => {
+      const admin = pool()
+      await admin.query("create user limited@'127.0.0.1' with max_user_connections 1")
+      const uri = Object.assign(new URL(server.url), { username: 'limited', pathname: '' }).href
+      const limited = pool({ uri, connectionLimit: 1 })
+      const held = await limited.getConnection()
+      const refusals = async () =>
+        (await admin.query("show global status like 'Aborted_connects'"))[0]
+      const before = await refusals()
+      const waiting = withReserve(limited, 1).query('select 1 as n')
+      await expect.poll(refusals, { timeout: 30_000 }).not.toEqual(before)
+      held.release()
+      expect((await waiting).rows).toEqual([{ n: '1' }])
     })
 
     test('a commit does not close its connection, and a pool tells its size', async () => {

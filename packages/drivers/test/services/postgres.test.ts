@@ -3,6 +3,7 @@ import { hasServer, startServer } from '@lockstep/servers'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { postgresLiteral, sqlDriver, sqlFailureOf } from '../../src/index.ts'
+import { twinOf } from '../../src/internal.ts'
 import { sqlCases } from '../sql-cases.ts'
 
 describe('PGlite', () => {
@@ -37,6 +38,30 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
       await client.connect()
       return sqlDriver(client)
     })
+  })
+
+  /** Opens pools of two connections for a new role. */
+  async function limitedTo(limit: number) {
+    const url = Object.assign(new URL(server.url), { username: `limited${limit}` })
+    await opened(pg.Pool).query(`create role ${url.username} login connection limit ${limit}`)
+    return () => opened(pg.Pool, { connectionString: url.href, max: 2 })
+  }
+
+  test.for([2, 3])('a twin leaves the pool its share of %i connections', async (limit) => {
+    const pool = (await limitedTo(limit))()
+    const held = []
+    while (held.length < limit - 1) held.push(await twinOf(pool).connect())
+    const work = await Promise.allSettled([1, 2, 3].map(() => pool.query('select 1')))
+    for (const connection of held) connection.release(true)
+    expect(work.filter(({ status }) => status === 'rejected')).toEqual([])
+  })
+
+  test('a twin takes an idle connection of the pool when others have reached the limit', async () => {
+    const pools = [1, 2].map(await limitedTo(4))
+    await Promise.all([...pools, ...pools].map((pool) => pool.query('select 1')))
+    const connection = await twinOf(pools[0]).connect()
+    expect(pools[0].idleCount).toBe(1)
+    connection.release(true)
   })
 
   test('eight programs create the same objects at once', async () => {
