@@ -106,9 +106,12 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
         expect((await update('select @@autocommit as is_on')).rows).toEqual([{ is_on: 1 }])
       },
     )
+    const examples = ending.map((one): [string[], boolean] => [[write(1), one, write(2)], false])
     await fc.assert(
       property,
-      process.env['LOCKSTEP_LONG'] === '1' ? { numRuns: 1_000 } : { numRuns: 60, seed: 1 },
+      process.env['LOCKSTEP_LONG'] === '1'
+        ? { numRuns: 1_000 }
+        : { numRuns: 60, seed: 1, examples },
     )
   })
 

@@ -16,6 +16,8 @@ const savepoint = 'lockstep_begun'
 
 /** The words of a statement that runs others, or of a compound statement that may end the transaction. */
 const runsOthers = /\b(?:call|execute|begin|commit|transaction|rollback(?!(?:\s+\w+)?\s+to\b))\b/i
+/** DDL within another statement. It commits even if it fails, and then no status shows that. */
+const hasDdl = /\b(?:create|drop|alter|rename|truncate(?!\s*\())\b/i
 /** Ours must be the oldest savepoint, or a rollback to one of the application would remove it. */
 const setsSavepoint = /\bsavepoint\b/i
 
@@ -33,7 +35,7 @@ export class EarlyEndCheck {
   async beforeStatement(sql: string): Promise<void> {
     refuseEnding(sql, 'mysql')
     const masked = maskSql(sql, quotes.mysql)
-    const mayEnd = runsOthers.test(masked)
+    const mayEnd = runsOthers.test(masked) || hasDdl.test(masked)
     if (!this.#hasSavepoint && (mayEnd || setsSavepoint.test(masked))) {
       await this.#connection.query(`savepoint ${savepoint}`)
       this.#hasSavepoint = true
