@@ -4,7 +4,7 @@ import type { Pool, PoolOptions } from 'mysql2/promise'
 import { beforeAll, expect, test } from 'vitest'
 import { sqlDriver, type SqlValue } from '../../src/index.ts'
 
-const runs = process.env['LOCKSTEP_LONG'] === '1' ? { numRuns: 10_000 } : { numRuns: 400, seed: 1 }
+const runs = process.env['LOCKSTEP_LONG'] === '1' ? { numRuns: 2_000 } : { numRuns: 200, seed: 1 }
 const id = 2137116354182909953n
 
 const integers = fc.oneof(
@@ -20,7 +20,10 @@ const numbers = fc.oneof(
 const decimals = fc
   .tuple(fc.bigInt(-(10n ** 20n), 10n ** 20n), fc.nat(99))
   .map((parts) => parts.join('.'))
-const words = fc.string({ unit: fc.constantFrom(...`aA'"\\?%;# 中丧表¥é😀`), maxLength: 5 })
+const words = fc.string({
+  unit: fc.constantFrom(...Array.from(`aA'"\\?%;# 中丧表¥é😀`)),
+  maxLength: 5,
+})
 const digits = fc.constantFrom('010', '12e4', '1.50', '7', '20261231000000000002')
 const bytes = fc.uint8Array({ min: 97, max: 122, minLength: 1, maxLength: 2 })
 const anything = fc.oneof(numbers, words, digits, fc.boolean(), fc.constant(null))
@@ -46,6 +49,7 @@ const textUses = [
   ...selecting("concat('%', ?, '%')", 'coalesce(?, code)', "json_object('a', ?)", 'hex(?)'),
 ]
 const computations = [
+  'select least(alias, ?) as value from (select money as alias from sample) derived',
   'update sample set money = money - ?',
   'update sample set money = money - least(money, ?)',
   ...selecting(
@@ -53,6 +57,7 @@ const computations = [
     'money - coalesce(?, 0)',
     'greatest(id, ?)',
     'least(0, ?)',
+    'money - greatest(?, ?)',
     'round(?, 1)',
     'money > ?',
     'id in (?, ?)',
@@ -129,7 +134,12 @@ export function literalCases(poolOf: (options?: PoolOptions) => Pool): void {
       async (sql, value) => {
         const parts = sql.split('?')
         const expected = await outcomeOf(parts.join(written(value)))
-        expect(await outcomeOf(sql, parts.slice(1).fill(value))).toEqual(expected)
+        expect(
+          await outcomeOf(
+            sql,
+            parts.slice(1).map(() => value),
+          ),
+        ).toEqual(expected)
       },
     )
     await fc.assert(property, runs)

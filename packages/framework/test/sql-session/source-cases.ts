@@ -40,6 +40,32 @@ export function sourceCases(sourceOf, bytesType: string, hasReturning = true): v
     for (const statement of reset) await sql.update(statement, undefined)
   })
 
+  test('a jdbcType states the type of a parameter, and a value that has none is refused', async () => {
+    const typed = items.select(
+      'typed',
+      `select #{code, jdbcType=VARCHAR} as code, id * #{rate,jdbcType=DOUBLE} as half from items
+      where #{rate, jdbcType=DECIMAL} = #{same, jdbcType=NUMERIC} and id in (#{ids, jdbcType=BIGINT})
+      and #{none, jdbcType=DECIMAL} is null limit #{count, jdbcType=INTEGER}`,
+    )
+    const values = {
+      code: 12,
+      rate: '0.5',
+      same: '0.50',
+      ids: ['3', 2n ** 60n],
+      none: null,
+      count: '1',
+    }
+    await sql.update(add, { id: 3 })
+    expect(await sql.selectList(typed, values)).toEqual([{ code: '12', half: 1.5 }])
+    const refusal = { code: 'invalid-parameter' }
+    for (const wrong of [{ same: '1,5' }, { count: 1.5 }, { code: Number.NaN }])
+      await expect(sql.selectList(typed, { ...values, ...wrong })).rejects.toMatchObject(refusal)
+    await expect(
+      sql.update(fill, { name: new Date(Number.NaN), picture: null }),
+    ).rejects.toMatchObject(refusal)
+    expect(() => items.select('unknown', 'select #{a, jdbcType=MONEY}')).toThrow(/DECIMAL/)
+  })
+
   test('values come back as they were sent, from the database and from the cache', async () => {
     const values = {
       name: `'); drop table items; -- ? $1 #{id} \\`,

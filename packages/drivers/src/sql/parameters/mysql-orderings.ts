@@ -16,6 +16,7 @@ import { isNumeral } from './numerals.ts'
 export type Select = (sql: string, values: readonly string[]) => Promise<readonly TextRow[]>
 
 const numericType = /^(?:(?:tiny|small|medium|big)?int|decimal|float|double)$/i
+const plainNumeral = /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/
 let hasWarned = false
 
 /** The calls of `GREATEST` and `LEAST` that get a numeral as a string, and whose other arguments are numbers. */
@@ -25,28 +26,44 @@ export async function numericCallsIn(
   select: Select,
   infersTypes: () => Promise<boolean>,
 ): Promise<ReadonlySet<string>> {
-  const calls = new Set<string>()
-  const withNumbers = new Set<string>()
+  const valuesByCall = new Map<string, SqlValue[]>()
   for (const [position, { call }] of placeholders.entries()) {
     if (call === undefined) continue
-    const value = values[position]
-    if (typeof value === 'string' && isNumeral(value)) calls.add(call)
-    if (typeof value === 'number' || typeof value === 'bigint') withNumbers.add(call)
+    if (!valuesByCall.has(call)) valuesByCall.set(call, [])
+    valuesByCall.get(call)?.push(values[position] ?? null)
   }
-  for (const call of calls) {
+  const numeric = new Set<string>()
+  for (const [call, given] of valuesByCall) {
+    const strings = given.filter((value) => typeof value === 'string')
+    if (strings.length === 0 || !strings.every(isNumeral)) continue
     const columns = namesIn(call.replaceAll(/\b(?:coalesce|ifnull|greatest|least)\s*\(/gi, '('))
-    if (columns.length > 0 && !isPlainSelect(sql) && (await infersTypes())) {
-      calls.delete(call)
-      continue
+    if (columns.length === 0) {
+      if (!call.includes("'") && strings.every((one) => plainNumeral.test(one))) numeric.add(call)
+    } else if (isPlainSelect(sql) || !(await infersTypes())) {
+      const answer = await areNumeric(columns, namesIn(sql), select)
+      if (answer === undefined) warnOfUnknownType(call)
+      if (answer ?? strings.every(isAmount)) numeric.add(call)
     }
-    const types = columns.length === 0 ? [] : await typesOf(columns, namesIn(sql), select)
-    const answers = new Set(types.map((type) => numericType.test(type)))
-    const hasNumber = withNumbers.has(call) || /[(,]\s*-?\d/.test(codeOf(call, 'mysql'))
-    if (columns.length === 0) answers.add(hasNumber)
-    if (answers.size !== 1) warnOfUnknownType(call)
-    if (answers.size !== 1 || answers.has(false)) calls.delete(call)
   }
-  return calls
+  return numeric
+}
+
+/** Where the catalog has no answer, a long integer is taken for a code, such as an order number. */
+function isAmount(numeral: string): boolean {
+  return plainNumeral.test(numeral) && !/^\d{16,}$/.test(numeral)
+}
+
+/** `undefined` if the columns differ or are unknown, as those of a temporary table are. */
+async function areNumeric(
+  columns: readonly string[],
+  names: readonly string[],
+  select: Select,
+): Promise<boolean | undefined> {
+  const own = await typesOf(columns, names, select)
+  // An alias stands for some of the statement's other columns.
+  const types = own.length > 0 ? own : await typesOf(names, names, select)
+  const answers = new Set(types.map((type) => numericType.test(type)))
+  return answers.size === 1 ? answers.has(true) : undefined
 }
 
 function isPlainSelect(sql: string): boolean {
@@ -80,6 +97,6 @@ function warnOfUnknownType(call: string): void {
   if (hasWarned) return
   hasWarned = true
   warn(
-    `the catalog does not say whether GREATEST or LEAST of ${call}) orders numbers, so a string of digits stays a string. State its type, as in #{amount, jdbcType=DECIMAL}, or cast it`,
+    `the catalog does not say whether GREATEST or LEAST of ${call}) orders numbers or text. State the parameter's type, as in #{amount, jdbcType=DECIMAL}, or cast it`,
   )
 }

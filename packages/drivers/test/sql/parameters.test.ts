@@ -1,0 +1,123 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { mysqlDriver, type SqlValue } from '../../src/index.ts'
+
+const runs = { seed: 1 }
+
+/** What a MariaDB receives, all of whose columns have this type. */
+async function sentFor(sql: string, values: readonly SqlValue[], type = 'varchar') {
+  let sent = { sql: '', values }
+  const execute = async (text: string, bound: string[] = []) => {
+    sent = { sql: text, values: bound }
+    return [[{ type, version: '10.11.0-MariaDB' }]] as const
+  }
+  await mysqlDriver({ query: execute, execute }).execute(sql, values)
+  return sent
+}
+
+const decimals = fc.tuple(fc.bigInt(-(10n ** 30n), 10n ** 30n), fc.stringMatching(/^\d{1,20}$/))
+
+test('a decimal string keeps every digit as a number, and is cast only where a number is meant', async () => {
+  const numeric = [
+    'a - ?',
+    '? * a',
+    'a + (?)',
+    'round(?)',
+    'a - if(b, 0, ?)',
+    'a / case when b then ? end',
+    'least(0, ?)',
+  ]
+  const ordered = ['greatest(a, ?)', 'least(coalesce(?, a), t.`b`)']
+  const textual = [
+    '?',
+    'a = ?',
+    '1 + length(?)',
+    'coalesce(a, ?)',
+    "concat('-', ?) /* + ? */",
+    '? + interval 1 day',
+  ]
+  const expressions = fc.constantFrom(...numeric, ...ordered, ...textual)
+  const property = fc.asyncProperty(
+    expressions,
+    decimals,
+    fc.constantFrom('decimal', 'varchar'),
+    async (expression, parts, type) => {
+      const { sql, values } = await sentFor(
+        `update t set a = ${expression}`,
+        [parts.join('.')],
+        type,
+      )
+      const isNumber =
+        numeric.includes(expression) || (ordered.includes(expression) && type === 'decimal')
+      expect(/cast.*?\)\)/.exec(sql)?.[0]).toBe(
+        isNumber ? `cast(? as decimal(65, ${parts[1].length}))` : undefined,
+      )
+      expect(values).toEqual([parts.join('.')])
+    },
+  )
+  await fc.assert(property, { ...runs, numRuns: 300 })
+})
+
+test('a stored integer is cast to a type that holds it', async () => {
+  const edges = fc.constantFrom(2n ** 63n - 1n, 2n ** 63n, -(2n ** 63n), -(2n ** 63n) - 1n, 2 ** 60)
+  const property = fc.asyncProperty(fc.oneof(edges, fc.maxSafeInteger()), async (value) => {
+    const type = -(2n ** 63n) <= value && value < 2n ** 63n ? 'signed' : 'decimal(65, 0)'
+    expect(await sentFor('update t set a = ?', [value])).toEqual({
+      sql: `update t set a = cast(? as ${type})`,
+      values: [String(BigInt(value))],
+    })
+  })
+  await fc.assert(property, runs)
+})
+
+test('values of different types share no prepared statement', async () => {
+  const values = ['010', true, 1, 0.5, 1e300, new Date(0), Uint8Array.of(1)]
+  const sent = await Promise.all(
+    values.map((value) => sentFor('insert into t values (?)', [value])),
+  )
+  expect(new Set(sent.map(({ sql }) => sql)).size).toBe(values.length)
+})
+
+test('a count is never cast, and a string never enters the SQL', async () => {
+  const counts = fc.constantFrom(
+    'limit ?',
+    'limit 1, ?',
+    'limit 1 offset ?',
+    'rows ? preceding',
+    'lag(a, ?)',
+    'ntile(?)',
+    'order by a, ?',
+  )
+  const property = fc.asyncProperty(counts, fc.nat(), fc.string(), async (sql, count, text) => {
+    const sent = await sentFor(sql, [count])
+    expect(sent.sql.replace('?', `${String(sent.values[0])} `)).toBe(sql.replace('?', `${count} `))
+    expect(await sentFor(sql, [text])).toEqual({ sql, values: [text] })
+  })
+  await fc.assert(property, runs)
+})
+
+test('a list or a range of long keys becomes the same condition in single comparisons', async () => {
+  const keys = fc.array(fc.bigInt(10n ** 15n, 10n ** 19n), { minLength: 2 })
+  const property = fc.asyncProperty(keys, fc.constantFrom('', 'not '), async (values, not) => {
+    expect(
+      await sentFor(`where t.a ${not}in (${values.map(() => '?').join()}) and b`, values),
+    ).toEqual({
+      sql: `where ${not}(${values.map(() => 't.a = ?').join(' or ')}) and b`,
+      values,
+    })
+    expect((await sentFor(`where a ${not}between ? and ?`, values.slice(0, 2))).sql).toBe(
+      `where ${not}(a >= ? and a <= ?)`,
+    )
+  })
+  await fc.assert(property, runs)
+})
+
+test.for([Number.NaN, Infinity, new Date(Number.NaN), new Date(8e15)])(
+  '%s is never stored',
+  async (value) => {
+    for (const expression of ['?', 'a + ?', 'greatest(a, ?)'])
+      await expect(sentFor(`update t set a = ${expression}`, [value])).rejects.toMatchObject({
+        code: 'invalid-parameter',
+      })
+  },
+)
