@@ -1,12 +1,13 @@
 import {
   type Row,
   type SqlClient,
+  type SqlDefaults,
   type SqlDialect,
   type SqlDriver,
   sqlDriver,
   type SqlValue,
 } from '@lockstep/drivers'
-import { isClientProxy } from '@lockstep/drivers/internal'
+import { isClientProxy, unwrappedDriver } from '@lockstep/drivers/internal'
 import { waitFor, type WaitOptions } from './key-locks.ts'
 
 export type { Row, SqlValue } from '@lockstep/drivers'
@@ -50,6 +51,13 @@ export function dataSourceOf(given: DataSource | SqlClient, wait: WaitOptions): 
 const plainSources = new WeakSet<DataSource>()
 const joiningSources = new WeakSet<DataSource>()
 
+const mysqlPools = new WeakMap<DataSource, SqlDriver>()
+
+/** For a pool of MySQL or MariaDB: the server's settings that can leave a released connection in a transaction. */
+export function poolDefaultsOf(source: DataSource): Promise<SqlDefaults> | undefined {
+  return mysqlPools.get(source)?.defaults()
+}
+
 /** Whether a source is known to ignore global transactions. A custom source may join them. */
 export function ignoresGlobalTransactions(source: DataSource): boolean {
   return plainSources.has(source)
@@ -84,6 +92,7 @@ export function sourceOf(driver: SqlDriver, wait: WaitOptions): DataSource {
       }
     },
   }
+  if (driver.dialect === 'mysql' && driver.isPool) mysqlPools.set(source, unwrappedDriver(driver))
   if (isClientProxy(driver)) joiningSources.add(source)
   else plainSources.add(source)
   return source

@@ -149,7 +149,7 @@ class ImplicitEndGuard implements EarlyEndGuard {
   async restore(): Promise<void> {
     if (!this.#isAutocommitOff) return
     // Both statements below would commit what a failed end has left.
-    await this.#run('rollback')
+    await this.#run('rollback and no chain no release')
     if (this.endedBy !== undefined) await this.#run('unlock tables')
     await this.#run('set autocommit = @lockstep_autocommit')
   }

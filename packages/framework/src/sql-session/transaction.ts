@@ -1,6 +1,12 @@
+import type { SqlDefaults } from '@lockstep/drivers'
 import { InvalidOptionError } from '@lockstep/process/async'
 import type { Isolation } from '../transactions/isolation.ts'
-import type { DataSource, SqlConnection, SqlResult } from './data-source.ts'
+import {
+  type DataSource,
+  poolDefaultsOf,
+  type SqlConnection,
+  type SqlResult,
+} from './data-source.ts'
 import { type EarlyEndGuard, earlyEndGuardOf, warnOfEarlyEnd } from './early-end.ts'
 import { globalTransactionOf } from './global-transaction.ts'
 import type { BoundSql } from './query.ts'
@@ -33,6 +39,7 @@ export class Transaction {
   /** A global transaction's branch has none, because it refuses what would end it. */
   #guard: EarlyEndGuard | undefined
   #hasEndedEarly = false
+  #defaults: SqlDefaults | undefined
   #savepoints = 0
 
   constructor(source: DataSource, options: SessionOptions) {
@@ -55,11 +62,12 @@ export class Transaction {
   }
 
   async execute({ sql, values }: BoundSql): Promise<SqlResult> {
-    if (this.#isAutoCommit) return executeAndRelease(await this.#source.connect(), { sql, values })
+    if (this.#isAutoCommit)
+      return executeAndRelease(await this.#connect(), { sql, values }, this.#defaults)
     if (this.#rollbackOnly !== undefined) throw this.#rollbackOnly
     try {
       if (this.#connection === undefined) {
-        this.#connection = await this.#source.connect()
+        this.#connection = await this.#connect()
         const isInBranch = globalTransactionOf(this.#source) !== undefined
         const statements = isInBranch ? this.#branchBeginStatements : this.#beginStatements
         for (const statement of statements) await this.#connection.execute(statement, [])
@@ -74,6 +82,18 @@ export class Transaction {
       this.#rollbackOnly = new SqlSessionError('rollback-only', message, { cause })
       throw cause
     }
+  }
+
+  /** A global transaction ends its branch itself, so the server's defaults do not matter there. */
+  #connect(): Promise<SqlConnection> {
+    const source = this.#source
+    const asking = globalTransactionOf(source) === undefined ? poolDefaultsOf(source) : undefined
+    this.#defaults = undefined
+    if (asking === undefined) return source.connect()
+    return asking.then((defaults) => {
+      this.#defaults = defaults
+      return source.connect()
+    })
   }
 
   /** Sets a savepoint. Returns a function that rolls back to it, which also clears later failures. */
@@ -106,7 +126,7 @@ export class Transaction {
     let isBroken = true
     try {
       await guard?.beforeEnd()
-      await connection?.execute(sql, [])
+      await connection?.execute(sql + (this.#defaults?.completion ?? ''), [])
       isBroken = false
     } finally {
       // A single connection is not closed, so a broken one needs its settings back too.
@@ -138,10 +158,13 @@ function beginStatementsOf(
 async function executeAndRelease(
   connection: SqlConnection,
   { sql, values }: BoundSql,
+  defaults: SqlDefaults | undefined,
 ): Promise<SqlResult> {
   let isBroken = true
   try {
     const result = await connection.execute(sql, values)
+    if (defaults?.autocommits === false)
+      await connection.execute(`commit${defaults.completion}`, [])
     isBroken = false
     return result
   } finally {

@@ -3,7 +3,7 @@ import { hasServer, startServer } from '@lockstep/servers'
 import fc from 'fast-check'
 import { createPool, type Pool } from 'mysql2/promise'
 import pg from 'pg'
-import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import {
   memoryCache,
   Namespace,
@@ -44,8 +44,10 @@ const write = (n: number): string => `insert into entry values (${n})`
 
 describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
   let [pool, plain]: Pool[] = []
+  let url = ''
   beforeAll(async () => {
     const server = await startServer('mariadb')
+    url = server.url
     ;[pool, plain] = [1, 2].map(() => createPool({ uri: server.url, connectionLimit: 1 }))
     for (const sql of [
       'set autocommit = 0',
@@ -89,6 +91,21 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
     for (const sql of ['delete from entry', 'commit']) await plain.query(sql)
     return { isCommitted, rows }
   }
+
+  test.for(['autocommit = 0', "completion_type = 'CHAIN'"])(
+    'a write outside of a transaction commits under %s',
+    async (setting) => {
+      await plain.query('delete from entry')
+      await plain.query('commit')
+      const own = createPool({ uri: url, connectionLimit: 1 })
+      onTestFinished(() => own.end())
+      await own.query(`set ${setting}`)
+      const { run, update } = programOn(own)
+      await run([write(1)], true)
+      await update(write(2))
+      expect((await plain.query('select n from entry order by n'))[0]).toEqual([{ n: 1 }, { n: 2 }])
+    },
+  )
 
   test('a transaction leaves the rows of a connection with autocommit off, and warns if it ended early', async () => {
     const step = fc.oneof(fc.constantFrom(...harmless), fc.constantFrom(...ending))
