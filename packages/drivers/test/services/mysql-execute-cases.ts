@@ -21,6 +21,14 @@ export function executeCases(poolOf: () => Pool): void {
   const rowsOf = async (sql: string, values?: readonly SqlValue[]) =>
     (await driver.execute(sql, values)).rows
 
+  test('a test of an unsigned difference is false, and a fraction in a union stays a number', async () => {
+    await driver.execute('create table item as select cast(1 as unsigned) as stock')
+    for (const condition of ['stock - ? >= 0', '0 <= (stock - ?)', 'if(stock - ? < 0, 0, 1)'])
+      for (const value of [2, 2n, '2'])
+        expect(await rowsOf(`select stock from item where ${condition}`, [value])).toEqual([])
+    expect(await rowsOf('select ? as n union select ?', [0.5, 2])).toEqual([{ n: 0.5 }, { n: 2 }])
+  })
+
   test.for([
     'money - ?',
     '? + money',

@@ -12,7 +12,7 @@ import type { SqlValue } from '../port.ts'
 import { type Edit, singleComparisons } from './mariadb-lists.ts'
 import type { Placeholder, Role, Syntax } from './mysql-syntax.ts'
 import { nonValueError } from './non-values.ts'
-import { exactTypeOf, numeralOf } from './numerals.ts'
+import { decimalTypeOf, exactTypeOf, numeralOf } from './numerals.ts'
 
 /** What only the server knows about a statement and its values. */
 export interface ServerFacts {
@@ -77,20 +77,18 @@ function numberBinding(value: number | bigint, role: Role): Binding {
   const numeral = numeralOf(value)
   if (role === 'limit' && /^\d+$/.test(numeral)) return ['?', numeral]
   if (role === 'limit' || role === 'constant') return [`${numeral} `]
+  const isReturned = role === 'returned' || role === 'united'
   if (typeof value === 'bigint') {
     // A string is compared exactly with any column. A number and a `VARCHAR` would be two doubles, without an index.
-    const staysString = role === 'compared' || role === 'returned'
-    return (staysString ? undefined : exactBinding(numeral)) ?? ['?', value]
+    const staysString = role === 'compared' || isReturned
+    return (staysString ? undefined : exactBinding(numeral, role)) ?? ['?', value]
   }
   // MySQL compares an infinity wrongly.
   if (!Number.isFinite(value)) return ['(? + 0e0)', Math.sign(value) * Number.MAX_VALUE]
   // A `DECIMAL` would come back as a string. Above 2^53, only a number that is stored needs all its digits.
   const isExact = Math.abs(value) <= (role === 'other' ? 1e20 : Number.MAX_SAFE_INTEGER)
   return (
-    (isExact && role !== 'returned' ? exactBinding(numeral) : undefined) ?? [
-      '? /* double */',
-      value,
-    ]
+    (isExact && !isReturned ? exactBinding(numeral, role) : undefined) ?? ['? /* double */', value]
   )
 }
 
@@ -99,14 +97,16 @@ const typedString = /^(?:0$|-?[1-9]\d*$|\d{4}-\d\d-\d\d|[[{])/
 
 function stringBinding(value: string, role: Role): Binding {
   // The server would convert it to a double, and round the other operand too.
-  if (role === 'operand') return exactBinding(value) ?? ['concat(?)', value]
-  if (role !== 'alternative' || typedString.test(value)) return ['?', value]
+  if (role === 'operand' || role === 'tested')
+    return exactBinding(value, role) ?? ['concat(?)', value]
+  if ((role !== 'alternative' && role !== 'united') || typedString.test(value)) return ['?', value]
   // In `ifnull(amount, ?)`, MySQL would turn 'none' into 0.
   return [/^-?(?:0|[1-9]\d*)\.\d+$/.test(value) ? '? /* decimal */' : 'concat(?)', value]
 }
 
-function exactBinding(numeral: string): Binding | undefined {
-  const type = exactTypeOf(numeral)
+function exactBinding(numeral: string, role: Role): Binding | undefined {
+  // With an integer, `stock - ? >= 0` would be out of range for an unsigned column, instead of false.
+  const type = role === 'tested' ? decimalTypeOf(numeral) : exactTypeOf(numeral)
   return type === undefined ? undefined : [`cast(? as ${type})`, numeral]
 }
 

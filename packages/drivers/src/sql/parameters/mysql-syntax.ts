@@ -8,6 +8,8 @@ export type Role =
   | 'constant'
   /** An operand of arithmetic, which the server converts to a number whatever it is. */
   | 'operand'
+  /** An operand of a sum or a difference that is only tested, so that nobody sees its type. */
+  | 'tested'
   | 'compared'
   /** An argument of `GREATEST` or `LEAST`. */
   | 'ordered'
@@ -15,6 +17,8 @@ export type Role =
   | 'alternative'
   /** A whole column of the statement's result. */
   | 'returned'
+  /** The same in a `UNION`. */
+  | 'united'
   | 'other'
 
 /** A token in lower case, and its offset in the statement. */
@@ -58,6 +62,8 @@ interface Term {
 const words = (text: string): ReadonlySet<string | undefined> => new Set(text.split(' '))
 const clauses = words('select from on where by having limit set update returning')
 const arithmetic = words('+ - * / % div mod')
+const additive = words('+ -')
+const conditions = words('on where having')
 const comparesNext = words('= < > between and case when')
 const comparesPrevious = words('= < > ! not in between like regexp rlike')
 const beginsItem = words('( , then else select distinct')
@@ -75,13 +81,14 @@ export function syntaxOf(sql: string): Syntax {
   const found = codeOf(sql, 'mysql').matchAll(/[\w$.@\P{ASCII}]+|\S/gu)
   const tokens = Array.from(found, (one) => ({ text: one[0].toLowerCase(), at: one.index }))
   const texts = tokens.map(({ text }) => text)
-  const returnsItems = !texts.includes('union') && ['select', 'with'].includes(texts[0] ?? '')
+  const isSelect = ['select', 'with'].includes(texts[0] ?? '')
+  const ofColumn = texts.includes('union') ? 'united' : 'returned'
   const placeholders = placeholdersIn(texts).map((term): Placeholder => {
     const [role, call] = roleOf(texts, term)
     return {
       index: term.first,
       at: (tokens[term.first] as Token).at,
-      role: role === 'returned' && !returnsItems ? 'alternative' : role,
+      role: role !== 'returned' ? role : isSelect ? ofColumn : 'alternative',
       ...(call && { call: sql.slice(tokens[call.first]?.at, tokens[call.last]?.at) }),
     }
   })
@@ -114,13 +121,15 @@ function placeholdersIn(texts: readonly string[]): readonly Term[] {
 
 type Finding = readonly [role: Role, call?: Term]
 
-function roleOf(texts: readonly string[], { first, last, position, outer }: Term): Finding {
+function roleOf(texts: readonly string[], term: Term): Finding {
+  const { first, last, position, outer } = term
   const [before, after] = [texts[first - 1], texts[last + 1]]
   const { clause, commas, equals } = position
   if (clause === 'limit' || before === 'offset') return ['limit']
   if (texts[first - 2] === 'fetch' || after === 'preceding' || after === 'following')
     return ['constant']
   if (arithmetic.has(after) && texts[last + 2] === 'interval') return ['other']
+  if ((additive.has(before) || additive.has(after)) && isTested(texts, term)) return ['tested']
   if (arithmetic.has(before) || arithmetic.has(after)) return ['operand']
   if (comparesPrevious.has(after)) return ['compared']
   const isAssigned = (clause === 'set' || clause === 'update') && equals === first - 1
@@ -130,6 +139,11 @@ function roleOf(texts: readonly string[], { first, last, position, outer }: Term
   if (!beginsItem.has(before)) return ['other']
   if (outer !== undefined) return roleOfItem(texts, outer, commas)
   return [clause === 'select' ? 'returned' : 'other']
+}
+
+function isTested(texts: readonly string[], { last, position, outer }: Term): boolean {
+  if (conditions.has(position.clause) || comparesPrevious.has(texts[last + 1])) return true
+  return position.clause === '' && outer !== undefined && isTested(texts, outer)
 }
 
 /** The role of a whole argument, list item or result of `CASE`. */
@@ -148,7 +162,7 @@ function roleOfItem(texts: readonly string[], group: Term, argument: number): Fi
   if (isCall && !isChoice && name !== 'row') return ['other']
   // The group passes its value on.
   const outside = roleOf(texts, { ...group, first: group.first - Number(isCall) })
-  return !isChoice || outside[0] === 'operand' || outside[0] === 'ordered'
+  return !isChoice || ['operand', 'tested', 'ordered'].includes(outside[0])
     ? outside
     : ['alternative']
 }
