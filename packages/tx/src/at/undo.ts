@@ -10,13 +10,13 @@ import type { Image, RowChange } from './row-change.ts'
 import type { AtRules } from './rules.ts'
 
 /** The local transaction in which changes are undone. */
-export interface UndoTransaction {
+export interface UndoTransaction<Change extends RowChange = RowChange> {
   /** The changes to undo, the latest first. */
-  changes(): Promise<readonly RowChange[]>
+  changes(): Promise<readonly Change[]>
   /** Locks the rows of these changes, and returns their current images. They are distinct rows of one table. */
-  lock(changes: readonly RowChange[]): Promise<readonly Image[]>
+  lock(changes: readonly Change[]): Promise<readonly Image[]>
   /** Restores the rows' before images. The changes are of one table and one kind. */
-  restore(changes: readonly RowChange[]): Promise<void>
+  restore(changes: readonly Change[]): Promise<void>
 }
 
 /**
@@ -24,7 +24,10 @@ export interface UndoTransaction {
  *
  * @throws {TxError} `dirty-write` if a row was changed without its global lock.
  */
-export async function undoChanges(transaction: UndoTransaction, rules: AtRules): Promise<void> {
+export async function undoChanges<Change extends RowChange>(
+  transaction: UndoTransaction<Change>,
+  rules: AtRules,
+): Promise<void> {
   for (const group of groupsOf(await transaction.changes())) {
     const images = await transaction.lock(group)
     const changed = group.filter((change, at) => {
@@ -59,9 +62,18 @@ export function dirtyWrite({ table, key }: RowChange): TxError {
   return new TxError('dirty-write', text)
 }
 
+/** Adds to a `dirty-write` the call that settles it. Other errors stay as they are. */
+export function withRemedy(error: unknown, branch: string): unknown {
+  if (!(error instanceof TxError) || error.code !== 'dirty-write') return error
+  const text = `${error.message}. Call resolve('${branch}', 'keep'), or 'restore' to overwrite the row`
+  return new TxError('dirty-write', text)
+}
+
 /** Groups adjacent changes that can be undone together: they are of one table and one kind, and no row comes twice. */
-function groupsOf(changes: readonly RowChange[]): readonly (readonly RowChange[])[] {
-  const groups: RowChange[][] = []
+function groupsOf<Change extends RowChange>(
+  changes: readonly Change[],
+): readonly (readonly Change[])[] {
+  const groups: Change[][] = []
   let keys = new Set<string>()
   for (const change of changes) {
     const group = groups.at(-1)

@@ -3,6 +3,7 @@ import { isPermissionDenied } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { TxError } from '../core/tx-error.ts'
 import type { BranchWait } from './connection.ts'
+import type { KeptConnection } from './kept-connection.ts'
 
 /** Runs a statement of this package. A `?` stands for each value. Returns the rows, if it has any. */
 export type Statement = (
@@ -38,6 +39,8 @@ export interface LocalUse {
   readonly heard?: (sql: string) => void
   /** Set for a statement of an AT branch, which checks the global locks itself. */
   readonly isAt?: boolean
+  /** Set if the transaction must run on the connection of earlier ones. @internal */
+  readonly kept?: KeptConnection | undefined
 }
 
 /** A database with local transactions. `Session` is what the business code works with. */

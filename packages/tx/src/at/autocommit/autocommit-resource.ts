@@ -15,15 +15,19 @@ import { Markers } from '../../local/markers.ts'
 import { createIn, type SqlDatabase, type Statement } from '../../local/port.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, checkAtOptions } from '../../local/lock-wait.ts'
-import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
-import { undoChanges } from '../undo.ts'
+import { resolvingRules, soundAtRules } from '../rules.ts'
+import { drain } from '../drain.ts'
+import { undoChanges, withRemedy } from '../undo.ts'
 import { AutocommitStatements } from './autocommit-statements.ts'
-import type { Engine, Execute } from './engine.ts'
+import { Catalog } from './catalog.ts'
+import type { Engine, Execute, Table } from './engine.ts'
+import { createLayouts, hasLayouts, storeLayout } from './layouts.ts'
 import { LiteralUndo } from './literal-undo.ts'
-import { type Catalog, catalogOf, setTriggers } from './triggers.ts'
+import { dropTriggers, installTriggers, isRecorded } from './triggers.ts'
+import { undoRecordsOf } from './undo-records.ts'
 
-/** Reading the catalog is slow, so new branches reuse it for this time. */
-const catalogMs: Milliseconds = 1_000
+/** The tables of AT itself, which can have no triggers. */
+const ownTable = /^lockstep_(?:change|branch|layout|writer|guarded)$/i
 /** The timeout of a rollback or a trigger change, which runs several statements for each row or table. */
 const longWorkMs: Milliseconds = 600_000
 
@@ -35,7 +39,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
   readonly #sessionOf: (execute: Execute<Session>) => Session
   readonly #options: AtOptions
   readonly #markers: Markers
-  #catalog: { readonly found: Catalog; readonly until: Milliseconds } | undefined
+  readonly #catalog: Catalog
   readonly #warnings = new Set<string>()
 
   /** `sessionOf` creates the session of a branch, which passes each statement to `execute`. */
@@ -51,27 +55,59 @@ export class AutocommitResource<Session> implements Resource<Session> {
     this.#sessionOf = sessionOf
     this.#options = options
     this.#markers = new Markers(database, 'lockstep_branch')
+    this.#catalog = new Catalog(
+      engine,
+      (work) => this.#withFixedSettings(work),
+      options.clock ?? systemClock,
+    )
   }
 
   /**
-   * Installs the triggers on every table. Run this after each migration. Several processes may do so at once, also
-   * while transactions run. If everything is up to date, it changes nothing and needs no right to create tables.
+   * Installs the triggers on the named tables, or without a list on all. Other tables stay as they are. Run this
+   * after each migration. Several processes may do so at once, also while transactions run. If everything is up to
+   * date, it changes no trigger and needs no right to create tables.
    *
    * Returns the reasons why some changes will be refused, such as `note has no primary key`.
    *
-   * @throws {TxError} `invalid-option` with the remedy, if the account lacks a right.
+   * @throws {TxError} `invalid-option` with the remedy, if a table is missing or the account lacks a right.
    */
-  async enable(): Promise<readonly string[]> {
+  async enable(tables?: readonly string[]): Promise<readonly string[]> {
+    checkTables(tables)
     await this.check()
     await this.#markers.create()
     for (const sql of this.#engine.schema) await createIn(this.#database, 'lockstep_change', sql)
-    return await this.#setTriggers('on')
+    await createLayouts(this.#database, this.#engine)
+    return await this.#migrate(tables, async (run, found) => {
+      if (await hasLayouts(this.#engine, run))
+        for (const table of found) await storeLayout(run, table, isRecorded(this.#engine, table))
+      return await installTriggers(this.#engine, run, found)
+    })
   }
 
-  /** Removes the triggers. Run this before a migration that removes or renames anything. */
-  async disable(): Promise<void> {
+  /**
+   * Removes the triggers of the named tables, or without a list of all. Run this before a migration that removes or
+   * renames anything. AT refuses changes of these tables at once. Transactions that have changed them get five
+   * seconds to end, and one that takes longer causes a warning.
+   */
+  async disable(tables?: readonly string[]): Promise<void> {
+    checkTables(tables)
     await this.check()
-    await this.#setTriggers('off')
+    const drop = (which: 'recording' | 'all'): Promise<ReadonlySet<unknown>> =>
+      this.#migrate(tables, async (run, found) => {
+        for (const table of found) await dropTriggers(this.#engine, run, table, which)
+        return new Set(found.map(({ name }) => name))
+      })
+    const names = await drop('recording')
+    await drain(() =>
+      this.#withFixedSettings(async (run) => {
+        if (!(await this.#engine.hasTable(run, 'lockstep_change'))) return []
+        const rows = await run('select distinct branch, relation from lockstep_change')
+        return rows
+          .filter(({ relation }) => names.has(relation))
+          .map(({ branch }) => String(branch))
+      }),
+    )
+    await drop('all')
   }
 
   /** @throws {DriverError} `unsupported-server` for a MySQL before 8.0.29. */
@@ -81,6 +117,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
 
   async begin({ id, timeoutMs }: BranchOptions): Promise<Branch<Session>> {
     await this.check()
+    await this.#catalog.outline()
     const statements = new AutocommitStatements({
       ...this.#options,
       id,
@@ -88,14 +125,13 @@ export class AutocommitResource<Session> implements Resource<Session> {
       database: this.#database,
       engine: this.#engine,
       markers: this.#markers,
-      catalog: await this.#recentCatalog(),
-      freshCatalog: () => this.#freshCatalog(),
+      catalog: this.#catalog,
       warnOnce: (text) => this.#warnOnce(text),
     })
     return {
       session: this.#sessionOf(statements.execute),
       changes: async () => {
-        statements.guard.closeForCommit()
+        statements.closeForCommit()
         return statements.mayHaveChanges ? '' : undefined
       },
       // The statements have committed with their undo records, so the branch is already prepared.
@@ -105,8 +141,8 @@ export class AutocommitResource<Session> implements Resource<Session> {
         throw new TxError('rolled-back', 'somebody else has rolled back the changes')
       },
       rollback: async () => {
-        statements.guard.close()
-        if (statements.mayHaveChanges) await this.#undo(id, soundAtRules).catch(() => undefined)
+        statements.close()
+        if (statements.mayHaveChanges) await this.#undo(id).catch(() => undefined)
       },
     }
   }
@@ -121,7 +157,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
   }
 
   finish({ id }: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
-    return decision === 'commit' ? this.#commit(id) : this.#undo(id, soundAtRules)
+    return decision === 'commit' ? this.#commit(id) : this.#undo(id)
   }
 
   endOf({ id }: BranchKey): Promise<BranchEnd> {
@@ -133,7 +169,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
    * `restore` overwrites them. All other rows of the branch are restored.
    */
   async resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> {
-    await this.#undo(branch, resolvingRules(dirtyRows))
+    await this.#undo(branch, dirtyRows)
   }
 
   #commit(branch: string): Promise<BranchEnd> {
@@ -143,16 +179,20 @@ export class AutocommitResource<Session> implements Resource<Session> {
     })
   }
 
-  #undo(branch: string, rules: AtRules): Promise<BranchEnd> {
+  #undo(branch: string, dirtyRows?: 'keep' | 'restore'): Promise<BranchEnd> {
+    const rules = dirtyRows === undefined ? soundAtRules : resolvingRules(dirtyRows)
     const engine = this.#engine
     const { forUpdate } = this.#database.dialect
     return this.#withFixedSettings(async (run) => {
       const marker = await this.#markers.fence(run, branch)
       if (marker !== 'open') return marker
-      const options = { engine, forUpdate, branch, rules, tables: await engine.tables(run) }
+      const records = await undoRecordsOf(engine, run, branch, dirtyRows)
+      const options = { engine, forUpdate, rules, records }
       await undoChanges(new LiteralUndo({ ...options, run: await engine.beginUndo(run) }), rules)
       return await this.#end(run, branch, 'rolled-back')
-    }, longWorkMs)
+    }, longWorkMs).catch((error: unknown) => {
+      throw withRemedy(error, branch)
+    })
   }
 
   /** A local transaction that the settings of its connection do not affect. */
@@ -173,39 +213,40 @@ export class AutocommitResource<Session> implements Resource<Session> {
     return end
   }
 
-  async #setTriggers(state: 'on' | 'off'): Promise<readonly string[]> {
-    const refusals = await this.#withFixedSettings(
-      (run) => setTriggers(this.#engine, run, state),
-      longWorkMs,
-    ).catch((cause: unknown) => {
-      const remedy = this.#engine.remedyFor?.(cause)
+  /** Runs work that changes the triggers of the named tables, or of all the application's tables. */
+  async #migrate<Value>(
+    names: readonly string[] | undefined,
+    work: (run: Statement, tables: readonly Table[]) => Promise<Value>,
+  ): Promise<Value> {
+    const engine = this.#engine
+    engine.clearCache?.()
+    try {
+      return await this.#withFixedSettings(async (run) => {
+        for (const name of names ?? [])
+          if (ownTable.test(name) || !(await engine.hasTable(run, name)))
+            throw new TxError(
+              'invalid-option',
+              `the application has no table ${name} in this database`,
+            )
+        const all =
+          names ?? (await engine.tableNames(run)).filter((one) => !one.startsWith('lockstep_'))
+        return await work(run, await engine.tables(run, all))
+      }, longWorkMs)
+    } catch (cause) {
+      const remedy = engine.remedyFor?.(cause)
       throw remedy === undefined ? cause : new TxError('invalid-option', remedy, { cause })
-    })
-    this.#catalog = undefined
-    return refusals
-  }
-
-  async #recentCatalog(): Promise<Catalog> {
-    const known = this.#catalog
-    const isRecent =
-      known !== undefined && (this.#options.clock ?? systemClock).elapsed() < known.until
-    return isRecent ? known.found : await this.#freshCatalog()
-  }
-
-  async #freshCatalog(): Promise<Catalog> {
-    const until = (this.#options.clock ?? systemClock).elapsed() + catalogMs
-    const found = await this.#withFixedSettings((run) => catalogOf(this.#engine, run))
-    this.#catalog = { found, until }
-    if (found.unguardedTable !== undefined) {
-      this.#warnOnce(
-        `XA, TCC and sagas ignore the global locks of AT on ${found.unguardedTable}. Call enable() again`,
-      )
+    } finally {
+      this.#catalog.clear()
     }
-    return found
   }
 
   #warnOnce(text: string): void {
     if (!this.#warnings.has(text)) warn(text)
     this.#warnings.add(text)
   }
+}
+
+function checkTables(tables: unknown = []): void {
+  if (!Array.isArray(tables) || !tables.every((one) => typeof one === 'string'))
+    throw new TxError('invalid-option', "tables must be a list of names, such as ['account']")
 }

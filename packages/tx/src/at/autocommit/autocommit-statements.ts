@@ -6,49 +6,60 @@ import type { SqlDatabase, Statement } from '../../local/port.ts'
 import { StatementGuard } from '../../local/statement-guard.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, isRowLocked, whenUnlocked } from '../../local/lock-wait.ts'
-import { outboxRefusal } from '../outbox-refusal.ts'
+import { KeptConnection } from '../../local/kept-connection.ts'
+import { maskSql } from '../../local/masked-sql.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
-import { type Engine, type Execute, quoted, type Table } from './engine.ts'
-import { joinedTargetsOf } from './joined-targets.ts'
+import type { Catalog } from './catalog.ts'
+import { notEnabled, type Reach, reachOf } from './changed-tables.ts'
+import { type Engine, type Execute, quoted } from './engine.ts'
 import { type LockingRead, lockingReadIn } from './locking-read.ts'
-import { refuseOtherDatabases, refuseStaleTables, targetOf } from './statement-reach.ts'
-import { type Catalog, typedRefusal } from './triggers.ts'
+import { typedRefusal } from './triggers.ts'
 
 interface StatementsOptions<Session> extends BranchOptions, AtOptions {
   readonly database: SqlDatabase<Session>
   readonly engine: Engine
   readonly markers: Markers
   readonly catalog: Catalog
-  /** Reloads the catalog. */
-  readonly freshCatalog: () => Promise<Catalog>
   readonly warnOnce: (text: string) => void
 }
 
-const newChanges = ({ imageBytesMax }: Engine): string => `
-select count(*) as count, max(position) as position, ${imageBytesMax} as room,
-  sum(coalesce(length(image_before), 0) + coalesce(length(image_after), 0)) as bytes,
-  sum(length(image_before) not between 1 and ${imageBytesMax}
-    or length(image_after) not between 1 and ${imageBytesMax}) as misfits
-from lockstep_change where branch = ? and position > ?`
+type Row = Readonly<Record<string, unknown>>
+
+/** How often a statement runs while migrations keep changing its tables. */
+const attemptsMax = 5
+const deleting = /\b(?:delete|replace)\b(?!\s*\()/i
+
+/** The schema is not the one by which the statement was checked. */
+class OutdatedCatalog extends Error {}
 
 /** The database keeps our rows locked. So every other undo record of these rows is committed, and visible. */
-const conflicts = `
-select other.branch, other.relation, other.row_key from lockstep_change own
+const conflicts = `from lockstep_change own
 join lockstep_change other on other.relation = own.relation and other.row_key = own.row_key
 where own.branch = ? and own.position > ? and other.branch <> own.branch limit 1`
 
+/** Everything that decides whether a statement may commit, in one round trip. */
+const summaryOf = (engine: Engine, { tables }: Reach): string => `
+select count(*) as count, max(position) as position, ${engine.imageBytesMax} as room,
+  sum(coalesce(length(image_before), 0) + coalesce(length(image_after), 0)) as bytes,
+  sum(length(image_before) not between 1 and ${engine.imageBytesMax}
+    or length(image_after) not between 1 and ${engine.imageBytesMax}) as misfits,
+  ${tables.map(({ name }, at) => `${engine.fingerprint(name)} as fingerprint${at},`).join(' ')}
+  ${engine.insertId} as insert_id, (select 1 ${conflicts}) as is_locked
+from lockstep_change where branch = ? and position > ? limit 1`
+
 /** Runs the statements of one branch, each in a local transaction of its own. */
 export class AutocommitStatements<Session> {
-  readonly guard: StatementGuard
+  readonly #guard: StatementGuard
   readonly #options: StatementsOptions<Session>
   /** The undo records that may have committed, and the position of the last one. */
   #recorded = { rows: 0, bytes: 0, position: 0 }
-  #catalog: Catalog
+  #insertId = 0n
+  /** Set once a statement has left state on its connection. */
+  #kept: KeptConnection | undefined
 
   constructor(options: StatementsOptions<Session>) {
     this.#options = options
-    this.#catalog = options.catalog
-    this.guard = new StatementGuard(options.id)
+    this.#guard = new StatementGuard(options.id)
   }
 
   /** Becomes true before the first change commits, because the response to that commit can be lost. */
@@ -56,65 +67,86 @@ export class AutocommitStatements<Session> {
     return this.#recorded.rows > 0
   }
 
+  /** Ends the work. Throws unless every statement has succeeded. */
+  closeForCommit(): void {
+    this.#guard.closeForCommit()
+    this.#kept?.release(false)
+  }
+
+  /** Ends work that has failed, and so may not have released its named locks. */
+  close(): void {
+    this.#guard.close()
+    this.#kept?.release(true)
+  }
+
   readonly execute: Execute<Session> = (sql, values, send) =>
-    this.guard.run(async () => {
-      const { engine, database } = this.#options
+    this.#guard.run(async () => {
+      const { engine, database, catalog, warnOnce } = this.#options
       if (typeof sql !== 'string')
         throw new TxError(
           'invalid-option',
           'a session with undo records takes a SQL string and values',
         )
-      const read = lockingReadIn(sql, values, engine.quotes)
-      await this.#checkReach(sql)
-      if (read === undefined) return await this.#commit((session) => send(session, sql, values))
-      const lock = this.#lockOf(read)
-      return await this.#commit(async (session) => {
-        const result = await send(session, read.select + database.dialect.forUpdate, values)
-        await send(session, lock, read.values)
-        return result
-      })
+      const { quotes } = engine
+      const read = lockingReadIn(sql, values, quotes)
+      const masked = maskSql(sql, quotes)
+      this.#checkState(masked)
+      for (let attempt = 1; attempt <= attemptsMax; attempt++) {
+        const reach = await reachOf(sql, read?.table, { catalog, quotes, warnOnce })
+        // The version counts the DDL of a whole server, which may never pause.
+        const checksKeys = attempt === 1 && deleting.test(masked)
+        try {
+          return await this.#commit(reach, checksKeys, async (session) => {
+            if (read === undefined) return await send(session, sql, values)
+            const lock = lockOf(read, reach)
+            const result = await send(session, read.select + database.dialect.forUpdate, values)
+            await send(session, lock, read.values)
+            return result
+          })
+        } catch (error) {
+          if (!(error instanceof OutdatedCatalog)) throw error
+          catalog.clear()
+        }
+      }
+      throw new TxError('cannot-undo', 'a migration keeps changing the tables of this statement')
     })
 
-  /** Refuses a statement whose changes no trigger would record in this database. */
-  async #checkReach(sql: string): Promise<void> {
-    const { engine, freshCatalog, warnOnce } = this.#options
-    const target = targetOf(sql, engine.quotes)
-    // The table may be newer than the cached catalog.
-    if (target !== undefined && this.#tableNamed(target.table) === undefined)
-      this.#catalog = await freshCatalog()
-    const catalog = this.#catalog
-    const targets = [target ?? [], joinedTargetsOf(sql, engine.quotes, catalog)].flat()
-    refuseOtherDatabases(sql, targets, catalog, warnOnce)
-    refuseStaleTables(sql, catalog)
-    if (targets.some(({ table }) => catalog.names.key(table) === 'lockstep_outbox'))
-      throw outboxRefusal()
+  #checkState(masked: string): void {
+    const { lostState, keptState } = this.#options.engine
+    if (keptState?.test(masked) === true) this.#kept ??= new KeptConnection()
+    const [lost] = lostState.exec(masked) ?? []
+    if (lost === undefined) return
+    const text = `under AT, ${lost} would describe a statement of Lockstep. Take the count from the result of your statement, or use XA`
+    throw new TxError('cannot-undo', text)
   }
 
-  #tableNamed(table: string): Table | undefined {
-    const { tables, names } = this.#catalog
-    return tables.find(({ name }) => names.key(name) === names.key(table))
-  }
-
-  /** An update that changes nothing. Its undo records are the global locks of the rows that were read. */
-  #lockOf({ table, target, where }: LockingRead): string {
-    const column = this.#tableNamed(table)?.columns[0]
-    if (column === undefined)
-      throw new TxError('cannot-undo', `${table} is not a table, so nobody can lock its rows`)
-    return `update ${target} set ${quoted(column.name)} = ${quoted(column.name)} ${where}`
-  }
-
-  async #commit<Result>(work: (session: Session) => Promise<Result>): Promise<Result> {
+  async #commit<Result>(
+    reach: Reach,
+    checksKeys: boolean,
+    work: (session: Session) => Promise<Result>,
+  ): Promise<Result> {
     const { database, engine, id, timeoutMs } = this.#options
     const transaction = (leftMs: Milliseconds): Promise<Result> =>
       database.transaction(
         leftMs,
         async (session, run) => {
-          this.guard.throwIfOver()
-          const result = await engine.recording(run, id, () => work(session))
-          await this.#admit(run)
+          this.#guard.throwIfOver()
+          const recording = { branch: id, insertId: this.#insertId }
+          const result = await engine.recording(run, recording, () => work(session))
+          if (reach.unknown !== undefined) throw notEnabled(reach.unknown)
+          const latest = [id, this.#recorded.position]
+          const [summary = {}] = await run(summaryOf(engine, reach), [...latest, ...latest])
+          const isOutdated =
+            reach.tables.some(
+              (one, at) => one.fingerprint !== String(summary[`fingerprint${at}`]),
+            ) ||
+            (checksKeys && (await engine.keysVersion(run)) !== reach.outline.keysVersion)
+          if (isOutdated) throw new OutdatedCatalog()
+          await this.#admit(run, summary)
+          this.#insertId = BigInt(String(summary['insert_id']))
           return result
         },
-        { isAt: true },
+        { isAt: true, kept: this.#kept },
       )
     // A deadlock rolls back only this statement, with its undo records and its marker.
     const attempt = { run: () => retryingConflicts(timeoutMs, transaction), isLocked: isRowLocked }
@@ -126,10 +158,8 @@ export class AutocommitStatements<Session> {
   }
 
   /** Throws unless the changes of the latest statement may commit. */
-  async #admit(run: Statement): Promise<void> {
-    const { id, markers, engine } = this.#options
-    const latest = [id, this.#recorded.position]
-    const [added = {}] = await run(newChanges(engine), latest)
+  async #admit(run: Statement, added: Row): Promise<void> {
+    const { id, markers } = this.#options
     if (Number(added['count']) === 0) return
     const rows = this.#recorded.rows + Number(added['count'])
     const bytes = this.#recorded.bytes + Number(added['bytes'])
@@ -142,14 +172,26 @@ export class AutocommitStatements<Session> {
       const text = `the transaction changes ${rows} rows with ${bytes} bytes, and may change ${limits}`
       throw new TxError('cannot-undo', text)
     }
-    const [conflict] = await run(conflicts, latest)
-    if (conflict !== undefined) {
-      const [holder, table, key] = Object.values(conflict).map(String)
-      throw new TxError('row-locked', `${holder} has changed the row ${key} of ${table}`)
+    if (added['is_locked'] !== null) {
+      const sql = `select other.branch, other.relation, other.row_key ${conflicts}`
+      const [conflict] = await run(sql, [id, this.#recorded.position])
+      const [holder, table, key] = Object.values(conflict ?? {}).map(String)
+      // The holder may have committed just now.
+      if (holder !== undefined)
+        throw new TxError('row-locked', `${holder} has changed the row ${key} of ${table}`)
     }
     await markers.open(run, id)
     // A rollback in the meantime may have found nothing to undo.
-    this.guard.throwIfOver()
+    this.#guard.throwIfOver()
     this.#recorded = { rows, bytes, position: Number(added['position']) }
   }
+}
+
+/** An update that changes nothing. Its undo records are the global locks of the rows that were read. */
+function lockOf({ table, target, where }: LockingRead, { tables, outline }: Reach): string {
+  const { key } = outline.names
+  const column = tables.find(({ name }) => key(name) === key(table))?.columns[0]
+  if (column === undefined)
+    throw new TxError('cannot-undo', `${table} is not a table, so nobody can lock its rows`)
+  return `update ${target} set ${quoted(column.name)} = ${quoted(column.name)} ${where}`
 }

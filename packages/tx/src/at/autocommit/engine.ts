@@ -57,6 +57,34 @@ export interface CrossDatabasePaths {
   readonly possible: Paths
 }
 
+/** A name through which a statement may change tables that it does not name: a view, a routine or a cascade's parent. */
+export interface Definition {
+  readonly name: string
+  /** SQL that names those tables. `undefined` if the user may not read it. */
+  readonly text: string | undefined
+  /** Whether any use may change them. Otherwise only a change of this name does. */
+  readonly writes: boolean
+}
+
+/** The part of the schema that belongs to no single table. */
+export interface Outline {
+  readonly names: Names
+  readonly definitions: readonly Definition[]
+  /** The names of all tables, if there is a definition. */
+  readonly tableNames: readonly string[]
+  /** Only for a server with several databases. */
+  readonly crossDatabasePaths?: CrossDatabasePaths
+  /** What `Engine.keysVersion` gave before this was read. */
+  readonly keysVersion: string
+}
+
+/** What a branch's statement finds on its connection. */
+export interface Recording {
+  readonly branch: string
+  /** The key that the branch has generated last. */
+  readonly insertId: bigint
+}
+
 /** Executes an application's statement. `send` passes SQL to the driver as the application would. */
 export type Execute<Session> = <Result>(
   sql: unknown,
@@ -68,6 +96,14 @@ export type Execute<Session> = <Result>(
 export interface Engine {
   /** Statements that create `lockstep_change` and everything else that the triggers need. */
   readonly schema: readonly string[]
+  /** The statement that creates `lockstep_layout`. */
+  readonly layoutSchema: string
+  /** An expression for the key that the connection has generated last. */
+  readonly insertId: string
+  /** Finds a function that describes the previous statement, which is one of AT's own. */
+  readonly lostState: RegExp
+  /** Finds a use of state that only the same connection has in a later statement. */
+  readonly keptState?: RegExp
   /** Finds strings, quoted names and comments. The first group has the comments. */
   readonly quotes: RegExp
   /** An expression for the branch that runs the statement. It is null for all other clients. */
@@ -76,13 +112,19 @@ export interface Engine {
   readonly imageBytesMax: string
   /** Rejects if the server is too old. */
   check(): Promise<void>
-  names(run: Statement): Promise<Names>
-  tables(run: Statement): Promise<readonly Table[]>
+  outline(run: Statement): Promise<Outline>
+  tableNames(run: Statement): Promise<readonly string[]>
+  hasTable(run: Statement, name: string): Promise<boolean>
+  /** Those of the named tables that exist. */
+  tables(run: Statement, names: readonly string[]): Promise<readonly Table[]>
+  columns(run: Statement, table: string): Promise<readonly Column[]>
   foreignKeysTo(run: Statement, table: string): Promise<readonly ForeignKeyColumn[]>
-  /** The names through which a statement can change a table that it does not name, such as views. */
-  indirectNames(run: Statement): Promise<readonly string[]>
-  /** Finds the views and routines that can change another database. Only for a server with several databases. */
-  crossDatabasePaths?(run: Statement, names: Names): Promise<CrossDatabasePaths>
+  /** An expression that changes with the table's columns and triggers. */
+  fingerprint(table: string): string
+  /** A text that changes when a foreign key may have changed. */
+  keysVersion(run: Statement): Promise<string>
+  /** Keeps migrations of a table out until the local transaction ends. The name is quoted. */
+  lockSchema?(run: Statement, table: string): Promise<unknown>
   /** What to do if a change of triggers has failed for a missing right. `undefined` for every other error. */
   remedyFor?(error: unknown): string | undefined
   /** Drops the cache of `tables`, because the schema may have changed. */
@@ -98,7 +140,7 @@ export interface Engine {
   /** A statement of a trigger that fails with the text, if the condition holds. */
   failIf(condition: string, text: string): string
   /** Runs work while the triggers record its changes for the branch. */
-  recording<Value>(run: Statement, branch: string, work: () => Promise<Value>): Promise<Value>
+  recording<Value>(run: Statement, recording: Recording, work: () => Promise<Value>): Promise<Value>
   /** Runs work that the connection's settings must not affect. A trigger keeps the settings of its creation. */
   withFixedSettings<Value>(run: Statement, work: () => Promise<Value>): Promise<Value>
   /** Runs a statement without foreign keys. Only for a server that cannot delete a row that refers to itself. */
@@ -120,6 +162,6 @@ export function imageOf(engine: Engine, row: string, columns: readonly Column[])
 }
 
 /** The columns of the primary key. */
-export function keyOf({ columns }: Table): readonly Column[] {
+export function keyOf({ columns }: Pick<Table, 'columns'>): readonly Column[] {
   return columns.filter(({ isKey }) => isKey)
 }

@@ -1,7 +1,8 @@
 /** Finds the tables that a multi-table UPDATE or DELETE changes. A table that it only reads may be anywhere. */
 import { withoutBrackets } from '../../local/masked-sql.ts'
+import type { Table } from './engine.ts'
+import type { Names } from './names.ts'
 import { maskChange, name, type Target, unquoted } from './statement-reach.ts'
-import type { Catalog } from './triggers.ts'
 
 /** A qualified name, and its alias if it is a table. */
 interface Path {
@@ -31,7 +32,10 @@ const forms = [
 export function joinedTargetsOf(
   sql: string,
   quotes: RegExp,
-  { tables: own, names: { database, key } }: Pick<Catalog, 'tables' | 'names'>,
+  {
+    tables: own,
+    names: { database, key },
+  }: { readonly tables: readonly Table[]; readonly names: Names },
 ): readonly Target[] {
   const masked = maskChange(sql, quotes)
   const outer = withoutBrackets(masked)

@@ -6,7 +6,7 @@
 import { type Column, quoted, type Table } from './engine.ts'
 
 /** Only MySQL has any: `json` is a text type in MariaDB. */
-export function jsonColumnsOf({ columns }: Table): readonly Column[] {
+export function jsonColumnsOf({ columns }: Pick<Table, 'columns'>): readonly Column[] {
   return columns.filter(({ type }) => type === 'json')
 }
 
@@ -18,7 +18,11 @@ export function jsonCopyOf(table: Table): string {
 }
 
 /** An expression for the old document of a column, from the undo record at this position. */
-export function copiedJson(table: Table, column: Column, position: string): string {
+export function copiedJson(
+  table: Pick<Table, 'columns'>,
+  column: Column,
+  position: string,
+): string {
   const path = `$[${jsonColumnsOf(table).indexOf(column)}]`
   return `(select json_extract(json_before, '${path}') from lockstep_change where position = ${position})`
 }

@@ -10,59 +10,40 @@ import {
   imageOf,
   keyOf,
   quoted,
-  type Table,
 } from './engine.ts'
-import { copiedJson, jsonColumnsOf } from './json-copies.ts'
+import type { RecordedColumn, UndoRecord } from './undo-records.ts'
 
 /** The context of one branch's rollback. */
 interface UndoOptions {
   readonly engine: Engine
   /** The runner from `Engine.beginUndo`. */
   readonly run: Statement
-  readonly tables: readonly Table[]
+  /** The latest first. */
+  readonly records: readonly UndoRecord[]
   readonly forUpdate: string
-  readonly branch: string
   readonly rules: AtRules
 }
 
-/** Every form that a trigger writes. Nothing else from an undo record gets into a statement. */
-const literal =
-  /^(?:null|-?[\d.]+(?:e[+-]?\d+)?|(?:_\w+ )?x'[\da-f]*'|cast\(x'[\da-f]*' as text\)|from_unixtime\([\d.]+\))$/i
-
 /** Reads and restores the rows of one branch. An image is a list of SQL literals, one for each column. */
-export class LiteralUndo implements UndoTransaction {
+export class LiteralUndo implements UndoTransaction<UndoRecord> {
   readonly #options: UndoOptions
   readonly #foreignKeys = new Map<string, readonly ForeignKeyColumn[]>()
   /** The oldest change of each row that is not fully undone yet. */
   readonly #pending = new Map<string, RowChange>()
-  /** The position of each change's undo record. */
-  readonly #positions = new Map<RowChange, string>()
+  readonly #columns = new Map<string, readonly Column[]>()
   #group: readonly RowChange[] = []
 
   constructor(options: UndoOptions) {
     this.#options = options
   }
 
-  async changes(): Promise<readonly RowChange[]> {
-    const { run, branch, tables } = this.#options
-    const withJson = tables.filter((table) => jsonColumnsOf(table).length > 0)
-    const sql = `select position, relation, row_key, image_before, image_after
-      from lockstep_change where branch = ? order by position desc`
-    for (const row of await run(sql, [branch])) {
-      const change = {
-        table: String(row['relation']),
-        key: String(row['row_key']),
-        before: row['image_before'] as Image,
-        after: row['image_after'] as Image,
-        isInexact: withJson.some(({ name }) => name === row['relation']),
-      }
-      this.#positions.set(change, String(row['position']))
-      this.#pending.set(rowOf(change), change)
-    }
-    return [...this.#positions.keys()]
+  changes(): Promise<readonly UndoRecord[]> {
+    const { records } = this.#options
+    for (const record of records) this.#pending.set(rowOf(record), record)
+    return Promise.resolve(records)
   }
 
-  async lock(changes: readonly RowChange[]): Promise<readonly Image[]> {
+  async lock(changes: readonly UndoRecord[]): Promise<readonly Image[]> {
     for (const done of this.#group)
       if (this.#pending.get(rowOf(done)) === done) this.#pending.delete(rowOf(done))
     this.#group = changes
@@ -71,7 +52,7 @@ export class LiteralUndo implements UndoTransaction {
     return images
   }
 
-  async restore(changes: readonly RowChange[]): Promise<void> {
+  async restore(changes: readonly UndoRecord[]): Promise<void> {
     for (const change of changes) {
       if (change.before === null && (await this.#mustStay(change))) continue
       await this.#write(change)
@@ -82,7 +63,7 @@ export class LiteralUndo implements UndoTransaction {
   }
 
   /** Whether deleting this new row would cascade to another writer's row, and an operator has chosen `keep`. */
-  async #mustStay(change: RowChange): Promise<boolean> {
+  async #mustStay(change: UndoRecord): Promise<boolean> {
     const cascading = (await this.#keysTo(change.table)).filter(({ cascades }) => cascades === '1')
     const foreignChild = (await this.#childrenOf(change, cascading)).find(
       (one) => !this.#pending.has(rowOf(one)),
@@ -97,7 +78,7 @@ export class LiteralUndo implements UndoTransaction {
     return true
   }
 
-  async #write(change: RowChange): Promise<void> {
+  async #write(change: UndoRecord): Promise<void> {
     const { engine, run } = this.#options
     const sql = this.#restoreStatement(change, await this.#imageNow(change))
     const keys = engine.withoutForeignKeys === undefined ? [] : await this.#keysTo(change.table)
@@ -118,17 +99,19 @@ export class LiteralUndo implements UndoTransaction {
 
   /** The rows that refer to a row. An update needs only two of each key, to tell whether there are others. */
   async #childrenOf(
-    change: RowChange,
+    change: UndoRecord,
     keys: readonly ForeignKeyColumn[],
   ): Promise<readonly Pick<RowChange, 'table' | 'key'>[]> {
-    const { engine, run, tables } = this.#options
+    const { engine, run } = this.#options
     const children: Pick<RowChange, 'table' | 'key'>[] = []
     for (const first of keys) {
       const { id, child } = first
       const columns = keys.filter((one) => one.id === id && one.child === child)
       if (columns[0] !== first) continue
       const listOf = (side: 'from' | 'to'): string => columns.map((one) => quoted(one[side])).join()
-      const key = tables.filter(({ name }) => name === child).flatMap(keyOf)
+      const all = this.#columns.get(child) ?? (await engine.columns(run, child))
+      this.#columns.set(child, all)
+      const key = keyOf({ columns: all })
       const rows = await run(
         `select ${key.length === 0 ? "''" : imageOf(engine, 't', key)} as row_key from ${quoted(child)} t
          where (${listOf('from')}) in (select ${listOf('to')} from ${quoted(change.table)} ${this.#where(change)})
@@ -139,54 +122,50 @@ export class LiteralUndo implements UndoTransaction {
     return children
   }
 
-  #restoreStatement(change: RowChange, now: Image): string {
+  #restoreStatement(change: UndoRecord, now: Image): string {
     const name = quoted(change.table)
     if (change.before === null) return `delete from ${name} ${this.#where(change)}`
-    const table = this.#tableOf(change)
-    const { columns } = table
-    const literals = literalsOf(change, columns, change.before)
-    const values = columns.map((column, at) =>
-      jsonColumnsOf(table).includes(column) && literals[at] !== 'null'
-        ? copiedJson(table, column, String(this.#positions.get(change)))
-        : literals[at],
-    )
+    const { columns } = change
+    const values = columns.map(({ oldValue }) => oldValue)
     if (now !== null)
       return `update ${name} set ${equations(columns, values).join(', ')} ${this.#where(change)}`
     const names = columns.map((column) => quoted(column.name))
     return `insert into ${name} (${names.join(', ')}) values (${values.join()})`
   }
 
-  async #imageNow(change: RowChange): Promise<Image> {
+  async #imageNow(change: UndoRecord): Promise<Image> {
     const { engine, run, forUpdate } = this.#options
-    const image = imageOf(engine, 't', this.#tableOf(change).columns)
+    const image = imageOf(engine, 't', change.columns)
     const [row] = await run(
       `select ${image} as image from ${quoted(change.table)} t ${this.#where(change)} ${forUpdate}`,
     )
-    return row === undefined ? null : (row['image'] as Image)
+    if (row === undefined) return null
+    const now = String(row['image'])
+    if (now === change.after || now === change.before) return now
+    for (const recorded of [change.before, change.after])
+      if (recorded !== null && (await this.#isRewritten(change, recorded, now))) return recorded
+    return now
   }
 
-  #where(change: RowChange): string {
-    const key = keyOf(this.#tableOf(change))
-    return `where ${equations(key, literalsOf(change, key, change.key)).join(' and ')}`
+  /** Whether the row has the values of an image, and only a wider column writes them otherwise, such as 1.50 for 1.5. */
+  async #isRewritten(change: UndoRecord, image: string, now: string): Promise<boolean> {
+    const [recorded, current] = [image.split(','), now.split(',')]
+    const differs = (_: unknown, at: number): boolean => recorded[at] !== current[at]
+    const columns = change.columns.filter(differs)
+    if (!columns.every(mayBeWider)) return false
+    const same = equations(columns, recorded.filter(differs)).join(' and ')
+    const sql = `select 1 from ${quoted(change.table)} ${this.#where(change)} and ${same}`
+    return (await this.#options.run(sql)).length > 0
   }
 
-  #tableOf(change: RowChange): Table {
-    const table = this.#options.tables.find(({ name }) => name === change.table)
-    if (table === undefined) throw schemaMismatch(change)
-    return table
+  #where(change: UndoRecord): string {
+    return `where ${equations(keyOf(change), change.key.split(',')).join(' and ')}`
   }
 }
 
-/** The literal of each column in an image. */
-function literalsOf(
-  change: RowChange,
-  columns: readonly Column[],
-  image: string,
-): readonly string[] {
-  const values = image.split(',')
-  if (values.length !== columns.length || !values.every((one) => literal.test(one)))
-    throw schemaMismatch(change)
-  return values
+/** A type does not include its precision. */
+function mayBeWider({ type, recordedType }: RecordedColumn): boolean {
+  return type !== recordedType || /^(?:decimal|datetime|time)/.test(type)
 }
 
 /** `column = value` for each column. */
@@ -195,11 +174,4 @@ function equations(
   values: readonly (string | undefined)[],
 ): readonly string[] {
   return columns.map(({ name }, at) => `${quoted(name)} = ${values[at]}`)
-}
-
-function schemaMismatch({ table }: RowChange): TxError {
-  return new TxError(
-    'cannot-undo',
-    `an undo record does not fit the table ${table}. Was the table altered?`,
-  )
 }

@@ -1,9 +1,8 @@
 /** Detects statements that may change tables which no trigger covers. */
 import { TxError } from '../../core/tx-error.ts'
 import { maskSql, withoutBrackets } from '../../local/masked-sql.ts'
-import type { Paths, Routine } from './engine.ts'
+import type { Outline, Paths, Routine } from './engine.ts'
 import { accentless, nameCharacter } from './names.ts'
-import type { Catalog } from './triggers.ts'
 
 /** The first table that a statement changes, without quotes. */
 export interface Target {
@@ -44,22 +43,6 @@ export function unquoted(text: string): string {
 }
 
 /**
- * Refuses a statement that mentions a table without up-to-date triggers anywhere, even in a string.
- *
- * @throws {TxError} `cannot-undo`.
- */
-export function refuseStaleTables(sql: string, { staleTables }: Catalog): void {
-  if (staleTables.size === 0) return
-  const words = new Set(wordsIn(sql))
-  for (const [alias, table] of staleTables)
-    if (wordsIn(alias).every((word) => words.has(word)))
-      throw new TxError(
-        'cannot-undo',
-        `the table ${table} is new or has changed, or this account cannot see its triggers. Call enable()`,
-      )
-}
-
-/**
  * Refuses a statement that may change another database, also through a view or a routine. One whose
  * definition is hidden only causes a warning, because an application's user can rarely read definitions.
  *
@@ -68,7 +51,7 @@ export function refuseStaleTables(sql: string, { staleTables }: Catalog): void {
 export function refuseOtherDatabases(
   sql: string,
   targets: readonly Target[],
-  { names: { database: own, key }, crossDatabasePaths }: Catalog,
+  { names: { database: own, key }, crossDatabasePaths }: Outline,
   warnOnce: (text: string) => void,
 ): void {
   const other = targets.find(({ database }) => database !== undefined && key(database) !== own)

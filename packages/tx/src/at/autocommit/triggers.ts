@@ -1,18 +1,8 @@
 import { messageOf } from '@lockstep/process/async'
 import type { Statement } from '../../local/port.ts'
 import { TxError } from '../../core/tx-error.ts'
-import {
-  type Engine,
-  type CrossDatabasePaths,
-  events,
-  imageOf,
-  keyOf,
-  quoted,
-  type RowEvent,
-  type Table,
-} from './engine.ts'
+import { type Engine, events, imageOf, keyOf, quoted, type RowEvent, type Table } from './engine.ts'
 import { jsonColumnsOf, jsonCopyOf } from './json-copies.ts'
-import type { Names } from './names.ts'
 
 /** A trigger that records an event or refuses it. Its name has a hash of its definition. */
 interface Trigger {
@@ -24,78 +14,60 @@ const refusalMark = 'cannot undo: '
 const isOurs = (name: string): boolean => name.startsWith('lockstep_')
 
 /**
- * Installs triggers for each table's current columns, or drops ours. Returns why some changes will be refused.
+ * Installs triggers for each table's current columns. Returns why some changes will be refused.
  *
  * In MySQL each of these statements commits alone, while branches run and other processes do the same. So the new
  * triggers come before the old ones go, and no change is ever without one. The guards come first, because the
  * other modes must respect a global lock as soon as AT can take it.
  */
-export async function setTriggers(
+export async function installTriggers(
   engine: Engine,
   run: Statement,
-  state: 'on' | 'off',
+  tables: readonly Table[],
 ): Promise<readonly string[]> {
-  engine.clearCache?.()
-  const tables = await businessTables(engine, run)
   const current = [
     ...tables.flatMap((table) => guardsOf(engine, table)),
     ...tables.flatMap((table) => triggersOf(engine, table)),
   ]
   const present = new Set(tables.flatMap(({ triggers }) => triggers.filter(isOurs)))
   const names = new Set(current.map(({ name }) => name))
-  for (const { name, definition } of state === 'on' ? current : [])
+  for (const { name, definition } of current)
     if (!present.has(name)) await run(`create trigger if not exists ${name} ${definition}`)
-  const outdated = [...present].filter((name) => !names.has(name))
-  // Also those that seem absent: an account that cannot see them must get an error.
-  const disabled = state === 'off' ? [...names].toReversed() : []
-  for (const name of [...outdated, ...disabled]) await run(`drop trigger if exists ${quoted(name)}`)
+  for (const name of present)
+    if (!names.has(name)) await run(`drop trigger if exists ${quoted(name)}`)
   const reasons = tables.flatMap((table) =>
     events.flatMap((event) => refusalOf(table, event) ?? []),
   )
   return [...new Set(reasons)]
 }
 
-/** The application's tables, and which of them lack up-to-date triggers. */
-export interface Catalog {
-  readonly names: Names
-  readonly tables: readonly Table[]
-  /** Each name by which a statement may reach a table whose triggers would miss a change, and that table. */
-  readonly staleTables: ReadonlyMap<string, string>
-  readonly crossDatabasePaths: CrossDatabasePaths | undefined
-  /** A table that AT can change, but on which the other modes would ignore its global locks. */
-  readonly unguardedTable: string | undefined
+/** Drops the triggers that record changes, or the guards too. */
+export async function dropTriggers(
+  engine: Engine,
+  run: Statement,
+  table: Table,
+  which: 'recording' | 'all',
+): Promise<void> {
+  // Also those that seem absent: an account that cannot see them must get an error.
+  const expected = triggersOf(engine, table).map(({ name }) => name)
+  const names = [...table.triggers.filter(isOurs), ...(which === 'recording' ? expected : [])]
+  for (const name of new Set(names))
+    if (which === 'all' || !name.startsWith('lockstep_guard_'))
+      await run(`drop trigger if exists ${quoted(name)}`)
 }
 
-export async function catalogOf(engine: Engine, run: Statement): Promise<Catalog> {
-  const tables = await businessTables(engine, run)
-  const stale = tables.filter((table) => isStale(engine, table)).map(({ name }) => name)
-  const [first] = stale
-  const names = await engine.names(run)
-  const crossDatabasePaths = await engine.crossDatabasePaths?.(run, names)
-  const unguardedTable = tables.find(
-    (table) =>
-      !stale.includes(table.name) &&
-      guardsOf(engine, table).some(({ name }) => !table.triggers.includes(name)),
-  )?.name
-  if (first === undefined)
-    return { names, tables, crossDatabasePaths, unguardedTable, staleTables: new Map() }
-  const indirect = (await engine.indirectNames(run)).map((name) => [name, first] as const)
-  return {
-    names,
-    tables,
-    crossDatabasePaths,
-    unguardedTable,
-    staleTables: new Map([...indirect, ...stale.map((name) => [name, name] as const)]),
-  }
+/** Whether the other modes respect the table's global locks. */
+export function isGuarded(engine: Engine, table: Table): boolean {
+  return guardsOf(engine, table).every(({ name }) => table.triggers.includes(name))
 }
 
 /** An outdated trigger that `enable` has not dropped yet would write undo records that do not fit the table. */
-function isStale(engine: Engine, table: Table): boolean {
+export function isRecorded(engine: Engine, table: Table): boolean {
   const wanted = triggersOf(engine, table).map(({ name }) => name)
   const present = table.triggers.filter((name) =>
     events.some((event) => name.startsWith(`lockstep_${event}_`)),
   )
-  return present.length !== wanted.length || wanted.some((name) => !present.includes(name))
+  return present.length === wanted.length && wanted.every((name) => present.includes(name))
 }
 
 /** Converts a trigger's refusal to a `TxError`. Other errors stay as they are. */
@@ -104,10 +76,6 @@ export function typedRefusal(cause: unknown): unknown {
   return text.startsWith(refusalMark)
     ? new TxError('cannot-undo', text.slice(refusalMark.length), { cause })
     : cause
-}
-
-async function businessTables(engine: Engine, run: Statement): Promise<readonly Table[]> {
-  return (await engine.tables(run)).filter(({ name }) => !isOurs(name))
 }
 
 function refusalOf(table: Table, event: RowEvent): string | undefined {

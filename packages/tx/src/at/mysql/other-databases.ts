@@ -3,7 +3,7 @@
  * records it. It scans their definitions for words, and includes one if in doubt.
  */
 import type { Statement } from '../../local/port.ts'
-import type { CrossDatabasePaths, Paths, Routine } from '../autocommit/engine.ts'
+import type { Outline, Paths, Routine } from '../autocommit/engine.ts'
 import { maskSql } from '../../local/masked-sql.ts'
 import { nameCharacter, type NameKey, type Names } from '../autocommit/names.ts'
 import { mentions, name, unquoted } from '../autocommit/statement-reach.ts'
@@ -28,8 +28,6 @@ select routine_schema, routine_name, routine_definition,
 from information_schema.routines where binary routine_schema not in ('mysql', 'sys')`
 const databases = 'select schema_name as name from information_schema.schemata'
 
-const none: Paths = { views: [], routines: [] }
-
 const writing = /\b(?:insert|replace|update|delete)\b(?!\s*\()/i
 const dynamic = /\b(?:prepare|execute)\b/i
 /** A qualifier, with the word before it if a table or routine follows that word. */
@@ -38,14 +36,14 @@ const qualifier = new RegExp(
   'dgiu',
 )
 
-/** `quotes` finds strings, quoted names and comments. */
-export async function findCrossDatabasePaths(
+/** The database's own views and routines, and the paths to others. `quotes` finds strings, quoted names and comments. */
+export async function readDefinitions(
   run: Statement,
   quotes: RegExp,
   { database, key }: Names,
-): Promise<CrossDatabasePaths> {
+): Promise<Pick<Outline, 'definitions' | 'crossDatabasePaths'>> {
   const all = await read(run, definitions, key)
-  if (all.length === 0) return { visible: none, possible: none }
+  if (all.length === 0) return { definitions: [] }
   const known = new Set((await run(databases)).map((row) => key(String(row['name']))))
   const namesAnother = (text: string): boolean =>
     [...maskSql(text, quotes).matchAll(qualifier)].some(({ 1: keyword, indices = [] }) => {
@@ -61,13 +59,12 @@ export async function findCrossDatabasePaths(
     const routines = withDependents(all, ({ text, kind, database: schema }) => {
       if (kind === 'view') return false
       if (text === undefined) return suspectsHidden && kind === 'routine'
-      const masked = maskSql(text, quotes).replaceAll(/\bfor\s+update\b/gi, '')
-      if (dynamic.test(masked)) return true
+      if (dynamic.test(maskSql(text, quotes))) return true
       const reaches = (): boolean =>
         schema !== database ||
         namesAnother(text) ||
         views.some((view) => mentions(text, schema, view))
-      return writing.test(masked) && reaches()
+      return mayWrite({ kind, text }, quotes) && reaches()
     })
     // The server opens every view to list it. Those of other databases matter only as callers of such a routine.
     const outer = routines.length === 0 ? [] : await (callers ??= read(run, otherViews, key))
@@ -78,7 +75,17 @@ export async function findCrossDatabasePaths(
   }
   const visible = await pathsOf(false)
   const hasHidden = all.some(({ text }) => text === undefined)
-  return { visible, possible: hasHidden ? await pathsOf(true) : visible }
+  return {
+    definitions: all
+      .filter((one) => one.database === database)
+      .map((one) => ({ name: one.name, text: one.text, writes: mayWrite(one, quotes) })),
+    crossDatabasePaths: { visible, possible: hasHidden ? await pathsOf(true) : visible },
+  }
+}
+
+function mayWrite({ kind, text }: Pick<Definition, 'kind' | 'text'>, quotes: RegExp): boolean {
+  if (text === undefined || kind === 'view') return kind === 'routine'
+  return writing.test(maskSql(text, quotes).replaceAll(/\bfor\s+update\b/gi, ''))
 }
 
 async function read(run: Statement, sql: string, key: NameKey): Promise<readonly Definition[]> {

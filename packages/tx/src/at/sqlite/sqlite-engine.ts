@@ -3,7 +3,7 @@ import { quotes } from '../../local/masked-sql.ts'
 import type { Statement } from '../../local/port.ts'
 import { guardedTable, lockCheckingBody } from '../../local/sqlite/global-locks.ts'
 import { TxError } from '../../core/tx-error.ts'
-import type { ForeignKeyColumn, Engine, Table } from '../autocommit/engine.ts'
+import type { Column, ForeignKeyColumn, Engine, Outline, Table } from '../autocommit/engine.ts'
 
 const text = (value: string): string => `'${value.replaceAll("'", "''")}'`
 
@@ -14,7 +14,10 @@ const branch = '(select branch from lockstep_writer)'
 const literalOf = (value: string): string =>
   `iif(typeof(${value}) = 'text', 'cast(x''' || hex(${value}) || ''' as text)', quote(${value}))`
 
-const foreignKeys = "sqlite_schema s join pragma_foreign_key_list(s.name) f where s.type = 'table'"
+const foreignKeys = `sqlite_schema s join pragma_foreign_key_list(s.name) f
+  where s.type = 'table' and s.sql like '%references%'`
+const tableNamed = "select name from pragma_table_list(?) where type = 'table' and schema = 'main'"
+const schemaVersion = '(select schema_version from pragma_schema_version)'
 
 /** Triggers and catalog of SQLite. */
 export const sqliteEngine: Engine = {
@@ -33,26 +36,33 @@ export const sqliteEngine: Engine = {
     'create index if not exists lockstep_change_branch on lockstep_change (branch)',
     'create index if not exists lockstep_change_row on lockstep_change (relation, row_key)',
   ],
+  layoutSchema: `create table if not exists lockstep_layout (
+    relation text, since integer, layout text not null, primary key (relation, since)
+  )`,
+  insertId: 'cast(last_insert_rowid() as text)',
+  lostState: /\b(?:total_)?changes(?=\s*\(\s*\))/i,
   quotes: quotes.sqlite,
   branch,
   imageBytesMax: String(2 ** 25),
   check: () => Promise.resolve(),
-  names: () => Promise.resolve({ database: 'main', key: asciiLowercase }),
+  outline,
+  tableNames,
+  hasTable: async (run, name) => (await run(tableNamed, [name])).length > 0,
   tables,
+  columns,
   foreignKeysTo,
-  indirectNames: async (run) => {
-    const sql = `select name from sqlite_schema where type = 'view' union select f."table" from ${foreignKeys}`
-    return (await run(sql)).map(({ name }) => String(name))
-  },
+  fingerprint: () => schemaVersion,
+  keysVersion,
   literals: (values) => values.map(({ value }) => literalOf(value)).join(" || ',' || "),
   text,
   triggerBody: (statements) => `when exists ${branch} begin ${statements.join('; ')}; end`,
   guardBody: (table, keys) => lockCheckingBody(table, keys, text),
   failIf: (condition, reason) => `select raise(abort, ${text(reason)}) where ${condition}`,
-  recording: async (run, id, work) => {
+  recording: async (run, { branch: id, insertId }, work) => {
     // Without this setting, `REPLACE` deletes rows and runs no trigger. It stays on for the connection.
     await run('pragma recursive_triggers = on')
-    await run('insert into lockstep_writer values (?)', [id])
+    // This also sets `last_insert_rowid()`.
+    await run(`insert into lockstep_writer (rowid, branch) values (${insertId}, ?)`, [id])
     const value = await work()
     await run('delete from lockstep_writer')
     return value
@@ -73,29 +83,57 @@ async function foreignKeysTo(run: Statement, table: string): Promise<readonly Fo
   return (await run(sql, [table])) as readonly unknown[] as readonly ForeignKeyColumn[]
 }
 
-async function tables(run: Statement): Promise<readonly Table[]> {
+async function keysVersion(run: Statement): Promise<string> {
+  return String((await run(`select ${schemaVersion} as version`))[0]?.['version'])
+}
+
+/** A view changes tables by its triggers, and a parent by the actions of foreign keys. */
+async function outline(run: Statement): Promise<Outline> {
+  const rows = await run(`select tbl_name as name, sql from sqlite_schema
+    where type = 'trigger' and tbl_name collate nocase in (select name from sqlite_schema where type = 'view')
+    union all select name, sql from sqlite_schema where type = 'view'
+    union all select f."table", s.name from ${foreignKeys}
+      and (f.on_delete not in ('NO ACTION', 'RESTRICT') or f.on_update not in ('NO ACTION', 'RESTRICT'))`)
+  return {
+    names: { database: 'main', key: asciiLowercase },
+    definitions: rows.map(({ name, sql }) => ({
+      name: String(name),
+      text: String(sql),
+      writes: false,
+    })),
+    tableNames: await tableNames(run),
+    keysVersion: await keysVersion(run),
+  }
+}
+
+async function tableNames(run: Statement): Promise<readonly string[]> {
   const listed = await run(
     "select schema, name, type from pragma_table_list where type in ('table', 'virtual') and name not glob 'sqlite_*'",
   )
+  const unseen = listed.find(({ type, schema }) => type === 'virtual' || schema !== 'main')
+  if (unseen === undefined) return listed.map(({ name }) => String(name))
+  const reason = `the table ${String(unseen['name'])} is virtual, temporary or attached, so no trigger sees its changes`
+  throw new TxError('cannot-undo', reason)
+}
+
+async function columns(run: Statement, table: string): Promise<readonly Column[]> {
+  const rows = await run('select name, pk from pragma_table_info(?) order by cid', [table])
+  return rows.map(({ name, pk }) => ({ name: String(name), isKey: Number(pk) > 0, type: 'any' }))
+}
+
+async function tables(run: Statement, names: readonly string[]): Promise<readonly Table[]> {
   const found: Table[] = []
-  for (const row of listed) {
+  for (const given of names) {
+    const [row] = await run(tableNamed, [given])
+    if (row === undefined) continue
     const name = String(row['name'])
-    if (row['type'] === 'virtual' || row['schema'] !== 'main') {
-      const reason = `the table ${name} is virtual, temporary or attached, so no trigger sees its changes`
-      throw new TxError('cannot-undo', reason)
-    }
-    const columns = await run('select name, pk from pragma_table_info(?) order by cid', [name])
     const triggers = await run(
       "select name from sqlite_schema where type = 'trigger' and tbl_name = ? collate nocase",
       [name],
     )
     found.push({
       name,
-      columns: columns.map((one) => ({
-        name: String(one['name']),
-        isKey: Number(one['pk']) > 0,
-        type: 'any',
-      })),
+      columns: await columns(run, name),
       triggers: triggers.map((one) => String(one['name'])),
     })
   }

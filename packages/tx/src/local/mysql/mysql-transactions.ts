@@ -2,7 +2,7 @@ import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
 import { withCallerReserve } from '@lockstep/drivers/internal'
 import { type Milliseconds, orAborted } from '@lockstep/process'
 import { withQueryTimeout } from '../query-timeout.ts'
-import { connectionTo, withBranchDeadline } from '../connection.ts'
+import { connectionTo, type TransactionConnection, withBranchDeadline } from '../connection.ts'
 import { checkMysqlServer, driverOf } from '../client-checks.ts'
 import { interrupt } from '../interrupt.ts'
 import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../port.ts'
@@ -54,12 +54,14 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
   transaction<Value>(
     timeoutMs: Milliseconds,
     work: (session: MysqlSession<Connection>, run: Statement) => Promise<Value>,
-    { branch, heard: onStatement, isAt = false }: LocalUse = {},
+    { branch, heard: onStatement, isAt = false, kept }: LocalUse = {},
   ): Promise<Value> {
     return withBranchDeadline(branch ?? { timeoutMs }, async (deadline) => {
       await orAborted(checkMysqlServer(this.builtOn), deadline)
       const { completion } = await orAborted(this.builtOn.defaults(), deadline)
-      const connection = await connectionTo(this.builtOn, deadline, branch)
+      const connect = (): Promise<TransactionConnection<Connection>> =>
+        connectionTo(this.builtOn, deadline, branch)
+      const connection = await (kept?.lend(connect) ?? connect())
       const guard = new StatementGuard()
       const locks = isAt ? undefined : new GlobalLockCheck(this.builtOn, connection, branch?.id)
       const earlyEndCheck = isAt ? undefined : new EarlyEndCheck(connection)

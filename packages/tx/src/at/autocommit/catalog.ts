@@ -1,0 +1,85 @@
+/**
+ * What AT has read of the schema. A table is read when a statement first changes it. That copy is never trusted:
+ * the statement compares the table's fingerprint before it commits, while its locks keep migrations out.
+ */
+import type { Clock, Milliseconds } from '@lockstep/process'
+import type { Statement } from '../../local/port.ts'
+import type { Engine, Outline, Table } from './engine.ts'
+import type { Names } from './names.ts'
+import { isGuarded, isRecorded } from './triggers.ts'
+
+/** The server visits every table to list the views, so the outline is reused for this time. */
+const outlineMs: Milliseconds = 1_000
+
+/** A table, and the state of its triggers. */
+export interface KnownTable extends Table {
+  readonly fingerprint: string
+  /** Whether its triggers record each change in full. */
+  readonly isRecorded: boolean
+  /** Whether the other modes respect its global locks. */
+  readonly isGuarded: boolean
+}
+
+type Read = <Value>(work: (run: Statement) => Promise<Value>) => Promise<Value>
+
+/** The cached schema of one resource. Concurrent callers share each read. */
+export class Catalog {
+  readonly #engine: Engine
+  readonly #read: Read
+  readonly #clock: Clock
+  readonly #tables = new Map<string, Promise<KnownTable | undefined>>()
+  #outline: Promise<Outline> | undefined
+  #until: Milliseconds = 0
+
+  /** `read` runs work in a local transaction. */
+  constructor(engine: Engine, read: Read, clock: Clock) {
+    this.#engine = engine
+    this.#read = read
+    this.#clock = clock
+  }
+
+  outline(): Promise<Outline> {
+    if (this.#outline !== undefined && this.#clock.elapsed() < this.#until) return this.#outline
+    this.clear()
+    this.#until = this.#clock.elapsed() + outlineMs
+    this.#outline = this.#read((run) => this.#engine.outline(run))
+    this.#outline.catch(() => this.clear())
+    return this.#outline
+  }
+
+  /** Those of the named tables that exist. One that AT would refuse is read again each time. */
+  async tables(names: readonly string[], { key }: Names): Promise<readonly KnownTable[]> {
+    const found: KnownTable[] = []
+    for (const name of new Set(names.map(key))) {
+      const reading = this.#tables.get(name) ?? this.#read((run) => this.#readTable(run, name))
+      this.#tables.set(name, reading)
+      let table: KnownTable | undefined
+      try {
+        table = await reading
+      } finally {
+        if (table?.isRecorded !== true) this.#tables.delete(name)
+      }
+      if (table !== undefined) found.push(table)
+    }
+    return found
+  }
+
+  clear(): void {
+    this.#outline = undefined
+    this.#tables.clear()
+  }
+
+  async #readTable(run: Statement, name: string): Promise<KnownTable | undefined> {
+    const engine = this.#engine
+    // In this order, a migration in between outdates the fingerprint.
+    const [row = {}] = await run(`select ${engine.fingerprint(name)} as fingerprint`)
+    const [table] = await engine.tables(run, [name])
+    if (table === undefined) return undefined
+    return {
+      ...table,
+      fingerprint: String(row['fingerprint']),
+      isRecorded: isRecorded(engine, table),
+      isGuarded: isGuarded(engine, table),
+    }
+  }
+}

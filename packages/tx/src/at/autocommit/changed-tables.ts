@@ -1,0 +1,106 @@
+/** Finds the tables that a statement may change, and refuses it unless triggers record all of them. */
+import { TxError } from '../../core/tx-error.ts'
+import { outboxRefusal } from '../outbox-refusal.ts'
+import type { Catalog, KnownTable } from './catalog.ts'
+import type { Definition, Outline } from './engine.ts'
+import { joinedTargetsOf } from './joined-targets.ts'
+import { mentions, refuseOtherDatabases, type Target, targetOf } from './statement-reach.ts'
+
+interface Context {
+  readonly catalog: Catalog
+  readonly quotes: RegExp
+  readonly warnOnce: (text: string) => void
+}
+
+/** What a statement may change, according to the catalog. */
+export interface Reach {
+  readonly outline: Outline
+  readonly tables: readonly KnownTable[]
+  /** A target that is neither a table nor a view. Unless it is temporary, the server rejects the statement. */
+  readonly unknown: string | undefined
+}
+
+/**
+ * `locked` is the table of a locking read.
+ *
+ * @throws {TxError} `cannot-undo`.
+ */
+export async function reachOf(
+  sql: string,
+  locked: string | undefined,
+  context: Context,
+): Promise<Reach> {
+  let reach = await cachedReachOf(sql, locked, context)
+  if (reach.unknown !== undefined) {
+    context.catalog.clear()
+    reach = await cachedReachOf(sql, locked, context)
+  }
+  for (const { name, isRecorded, isGuarded } of reach.tables) {
+    if (!isRecorded) throw notEnabled(name)
+    if (!isGuarded)
+      context.warnOnce(
+        `XA, TCC and sagas ignore the global locks of AT on ${name}. Call enable() again`,
+      )
+  }
+  return reach
+}
+
+export function notEnabled(table: string): TxError {
+  const text = `the table ${table} is new or has changed, is not enabled for AT, or this account cannot see its triggers. Call enable(), with this table if you list them`
+  return new TxError('cannot-undo', text)
+}
+
+async function cachedReachOf(
+  sql: string,
+  locked: string | undefined,
+  { catalog, quotes, warnOnce }: Context,
+): Promise<Reach> {
+  const outline = await catalog.outline()
+  const { names } = outline
+  const namesOf = (all: readonly Target[]): string[] => all.map(({ table }) => names.key(table))
+  let joined = joinedTargetsOf(sql, quotes, { names, tables: [] })
+  // Only the columns tell which of several tables an unqualified assignment changes.
+  if (new Set(joined.map(({ database, table }) => `${database}.${table}`)).size > 1) {
+    const tables = await catalog.tables(namesOf(joined), names)
+    joined = joinedTargetsOf(sql, quotes, { names, tables })
+  }
+  const first = [targetOf(sql, quotes) ?? []].flat()
+  refuseOtherDatabases(sql, [...first, ...joined], outline, warnOnce)
+  const targets = namesOf([...first, ...joined])
+  if (targets.includes('lockstep_outbox')) throw outboxRefusal()
+  const reached = [...targets, ...indirectTargets(sql, targets, outline)]
+  const tables = await catalog.tables(locked === undefined ? reached : [locked, ...reached], names)
+  const known = new Set([...tables, ...outline.definitions].map(({ name }) => names.key(name)))
+  // The first name in a multi-table DELETE may be an alias.
+  const unknown = targets.some((one) => known.has(one)) ? undefined : targets[0]
+  return { outline, tables, unknown }
+}
+
+/** The tables behind a statement's views, routines and cascades. A definition may change whatever it names. */
+function indirectTargets(
+  sql: string,
+  targets: readonly string[],
+  { definitions, tableNames, names: { database, key } }: Outline,
+): readonly string[] {
+  const isNamed = (text: string, name: string): boolean =>
+    mentions(text, database, { database, name })
+  const withNested = (roots: readonly Definition[]): readonly Definition[] => {
+    const found = new Set(roots)
+    // A loop over a set also visits what is added during it.
+    for (const { text = '' } of found)
+      for (const one of definitions) if (isNamed(text, one.name)) found.add(one)
+    return [...found]
+  }
+  const used = definitions.some(({ writes }) => writes)
+    ? withNested(definitions.filter(({ name }) => isNamed(sql, name)))
+    : []
+  const writers = withNested([
+    ...used.filter(({ writes }) => writes),
+    ...definitions.filter(({ name }) => targets.includes(key(name))),
+  ])
+  return tableNames.filter((name) =>
+    writers.some(({ text }) =>
+      text === undefined ? !name.startsWith('lockstep_') : isNamed(text, name),
+    ),
+  )
+}
