@@ -11,6 +11,8 @@ export interface AtOptions {
   readonly clock?: Clock
 }
 
+export const defaultLockWaitMs: Milliseconds = 1_000
+
 /** @throws {TxError} `invalid-option`. */
 export function checkAtOptions(options: AtOptions): void {
   checkTxOptions(options, { lockWaitMs: anyDuration, clock: clockRule })
@@ -40,7 +42,7 @@ const backoff: BackoffOptions = { firstMs: 1, longestMs: 100 }
  */
 export async function whenUnlocked<Value>(
   attempt: Attempt<Value>,
-  { clock = systemClock, lockWaitMs = 1_000 }: AtOptions,
+  { clock = systemClock, lockWaitMs = defaultLockWaitMs }: AtOptions,
 ): Promise<Value> {
   const until = clock.elapsed() + lockWaitMs
   for (let pauses = 0; ; pauses++) {

@@ -4,6 +4,7 @@ import type { Milliseconds } from '@lockstep/process'
 import { TxError } from '../core/tx-error.ts'
 import type { BranchWait } from './connection.ts'
 import type { KeptConnection } from './kept-connection.ts'
+import type { Reader } from './undecided/undecided-check.ts'
 
 /** Runs a statement of this package. A `?` stands for each value. Returns the rows, if it has any. */
 export type Statement = (
@@ -39,6 +40,8 @@ export interface LocalUse {
   readonly heard?: (sql: string) => void
   /** Set for a statement of an AT branch, which checks the global locks itself. */
   readonly isAt?: boolean
+  /** That branch. @internal */
+  readonly reader?: Reader
   /** Set if the transaction must run on the connection of earlier ones. @internal */
   readonly kept?: KeptConnection | undefined
 }

@@ -381,11 +381,19 @@ function refusals(database: AtDatabase): void {
     for (const sql of ['drop view shown', 'drop table `new one`']) await rows(sql)
   })
 
-  test('a table that has changed is refused, until it has new triggers', async () => {
+  test('only what may change a new column is refused, until its table has new triggers', async () => {
     const at = resource(0)
     await rows('alter table wallet add column more int')
-    await expect(promised(at, spend)).rejects.toThrow('the table wallet is new or has changed')
+    for (const sql of [
+      'update wallet set MORE = 1',
+      'delete from wallet',
+      'replace into wallet (id) values (1)',
+    ])
+      await expect(promised(at, sql)).rejects.toThrow('the table wallet is new or has changed')
+    const pending = await promised(at, spend, 'insert into wallet (id) values (3)')
     expect(await at.enable()).toContain('keyless has no primary key')
+    await undo(at, pending)
+    expect(await moneyIn(database)).toEqual([100, 100])
     await undo(at, await promised(at, 'update wallet set more = 1'))
     expect(await rows('select distinct more from wallet')).toEqual([{ more: null }])
     await at.disable()

@@ -15,6 +15,7 @@ import { Markers } from '../../local/markers.ts'
 import { createIn, type SqlDatabase, type Statement } from '../../local/port.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, checkAtOptions } from '../../local/lock-wait.ts'
+import { forgetPlans } from '../../local/undecided/plan-cache.ts'
 import { resolvingRules, soundAtRules } from '../rules.ts'
 import { drain } from '../drain.ts'
 import { undoChanges, withRemedy } from '../undo.ts'
@@ -189,6 +190,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
       const records = await undoRecordsOf(engine, run, branch, dirtyRows)
       const options = { engine, forUpdate, rules, records }
       await undoChanges(new LiteralUndo({ ...options, run: await engine.beginUndo(run) }), rules)
+      await engine.leaveTraces?.(run, branch)
       return await this.#end(run, branch, 'rolled-back')
     }, longWorkMs).catch((error: unknown) => {
       throw withRemedy(error, branch)
@@ -222,21 +224,23 @@ export class AutocommitResource<Session> implements Resource<Session> {
     engine.clearCache?.()
     try {
       return await this.#withFixedSettings(async (run) => {
-        for (const name of names ?? [])
-          if (ownTable.test(name) || !(await engine.hasTable(run, name)))
-            throw new TxError(
-              'invalid-option',
-              `the application has no table ${name} in this database`,
-            )
         const all =
           names ?? (await engine.tableNames(run)).filter((one) => !one.startsWith('lockstep_'))
-        return await work(run, await engine.tables(run, all))
+        const tables = await engine.tables(run, all)
+        const found = new Set(tables.map(({ name }) => name.toLowerCase()))
+        const missing = names?.find((name) => ownTable.test(name) || !found.has(name.toLowerCase()))
+        if (missing === undefined) return await work(run, tables)
+        throw new TxError(
+          'invalid-option',
+          `the application has no table ${missing} in this database`,
+        )
       }, longWorkMs)
     } catch (cause) {
       const remedy = engine.remedyFor?.(cause)
       throw remedy === undefined ? cause : new TxError('invalid-option', remedy, { cause })
     } finally {
       this.#catalog.clear()
+      forgetPlans()
     }
   }
 

@@ -1,16 +1,21 @@
-import type { Milliseconds } from '@lockstep/process'
+import { type Milliseconds, systemClock } from '@lockstep/process'
 import type { BranchOptions } from '../../core/resource.ts'
 import { retryingConflicts } from '../../local/conflict-retry.ts'
 import type { Markers } from '../../local/markers.ts'
 import type { SqlDatabase, Statement } from '../../local/port.ts'
 import { StatementGuard } from '../../local/statement-guard.ts'
 import { TxError } from '../../core/tx-error.ts'
-import { type AtOptions, isRowLocked, whenUnlocked } from '../../local/lock-wait.ts'
+import {
+  type AtOptions,
+  defaultLockWaitMs,
+  isRowLocked,
+  whenUnlocked,
+} from '../../local/lock-wait.ts'
 import { KeptConnection } from '../../local/kept-connection.ts'
 import { maskSql } from '../../local/masked-sql.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import type { Catalog } from './catalog.ts'
-import { notEnabled, type Reach, reachOf } from './changed-tables.ts'
+import { NotEnabled, type Reach, reachOf } from './changed-tables.ts'
 import { type Engine, type Execute, quoted } from './engine.ts'
 import { type LockingRead, lockingReadIn } from './locking-read.ts'
 import { typedRefusal } from './triggers.ts'
@@ -25,12 +30,17 @@ interface StatementsOptions<Session> extends BranchOptions, AtOptions {
 
 type Row = Readonly<Record<string, unknown>>
 
-/** How often a statement runs while migrations keep changing its tables. */
-const attemptsMax = 5
+/** How often a statement runs at least, while migrations keep changing its tables. */
+const attemptsMin = 3
+const migrationPollMs: Milliseconds = 50
 const deleting = /\b(?:delete|replace)\b(?!\s*\()/i
 
 /** The schema is not the one by which the statement was checked. */
-class OutdatedCatalog extends Error {}
+class OutdatedCatalog extends TxError {
+  constructor() {
+    super('cannot-undo', 'a migration keeps changing the tables of this statement')
+  }
+}
 
 /** The database keeps our rows locked. So every other undo record of these rows is committed, and visible. */
 const conflicts = `from lockstep_change own
@@ -44,7 +54,7 @@ select count(*) as count, max(position) as position, ${engine.imageBytesMax} as 
   sum(length(image_before) not between 1 and ${engine.imageBytesMax}
     or length(image_after) not between 1 and ${engine.imageBytesMax}) as misfits,
   ${tables.map(({ name }, at) => `${engine.fingerprint(name)} as fingerprint${at},`).join(' ')}
-  ${engine.insertId} as insert_id, (select 1 ${conflicts}) as is_locked
+  ${engine.insertId} as insert_id, sum(image_after is null) as deleted, (select 1 ${conflicts}) as is_locked
 from lockstep_change where branch = ? and position > ? limit 1`
 
 /** Runs the statements of one branch, each in a local transaction of its own. */
@@ -91,25 +101,37 @@ export class AutocommitStatements<Session> {
       const read = lockingReadIn(sql, values, quotes)
       const masked = maskSql(sql, quotes)
       this.#checkState(masked)
-      for (let attempt = 1; attempt <= attemptsMax; attempt++) {
-        const reach = await reachOf(sql, read?.table, { catalog, quotes, warnOnce })
-        // The version counts the DDL of a whole server, which may never pause.
-        const checksKeys = attempt === 1 && deleting.test(masked)
-        try {
-          return await this.#commit(reach, checksKeys, async (session) => {
-            if (read === undefined) return await send(session, sql, values)
-            const lock = lockOf(read, reach)
-            const result = await send(session, read.select + database.dialect.forUpdate, values)
-            await send(session, lock, read.values)
-            return result
-          })
-        } catch (error) {
-          if (!(error instanceof OutdatedCatalog)) throw error
-          catalog.clear()
-        }
-      }
-      throw new TxError('cannot-undo', 'a migration keeps changing the tables of this statement')
+      return await this.#duringMigrations(async (isFirst) => {
+        const reach = await reachOf({ sql, values }, read?.table, { catalog, quotes, warnOnce })
+        const lock = read === undefined ? '' : lockOf(read, reach)
+        // The version of the keys counts the DDL of a whole server, which may never pause.
+        return await this.#commit(reach, isFirst && deleting.test(masked), async (session) => {
+          if (read === undefined) return await send(session, sql, values)
+          const result = await send(session, read.select + database.dialect.forUpdate, values)
+          await send(session, lock, read.values)
+          return result
+        })
+      })
     })
+
+  /** Repeats a statement with a fresh catalog. It waits for the `enable` after a migration as for a lock. */
+  async #duringMigrations<Result>(run: (isFirst: boolean) => Promise<Result>): Promise<Result> {
+    const { catalog, lockWaitMs = defaultLockWaitMs } = this.#options
+    const until = systemClock.elapsed() + lockWaitMs
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await run(attempt === 1)
+      } catch (error) {
+        const mayPass =
+          error instanceof OutdatedCatalog || (error instanceof NotEnabled && error.isMigrating)
+        if (!mayPass || (attempt >= attemptsMin && systemClock.elapsed() >= until)) throw error
+        if (attempt >= attemptsMin) await systemClock.sleep(migrationPollMs)
+        this.#guard.throwIfOver()
+        if (attempt === 1) catalog.clear()
+        else catalog.clearTables()
+      }
+    }
+  }
 
   #checkState(masked: string): void {
     const { lostState, keptState } = this.#options.engine
@@ -133,7 +155,7 @@ export class AutocommitStatements<Session> {
           this.#guard.throwIfOver()
           const recording = { branch: id, insertId: this.#insertId }
           const result = await engine.recording(run, recording, () => work(session))
-          if (reach.unknown !== undefined) throw notEnabled(reach.unknown)
+          if (reach.unknown !== undefined) throw new NotEnabled(reach.unknown)
           const latest = [id, this.#recorded.position]
           const [summary = {}] = await run(summaryOf(engine, reach), [...latest, ...latest])
           const isOutdated =
@@ -142,11 +164,14 @@ export class AutocommitStatements<Session> {
             ) ||
             (checksKeys && (await engine.keysVersion(run)) !== reach.outline.keysVersion)
           if (isOutdated) throw new OutdatedCatalog()
+          const partial = reach.tables.find(({ unrecorded }) => unrecorded?.length !== 0)
+          if (partial !== undefined && Number(summary['deleted']) > 0)
+            throw new NotEnabled(partial.name, partial)
           await this.#admit(run, summary)
           this.#insertId = BigInt(String(summary['insert_id']))
           return result
         },
-        { isAt: true, kept: this.#kept },
+        { isAt: true, reader: { id, at: this.#options }, kept: this.#kept },
       )
     // A deadlock rolls back only this statement, with its undo records and its marker.
     const attempt = { run: () => retryingConflicts(timeoutMs, transaction), isLocked: isRowLocked }

@@ -5,6 +5,7 @@
 import type { Clock, Milliseconds } from '@lockstep/process'
 import type { Statement } from '../../local/port.ts'
 import type { Engine, Outline, Table } from './engine.ts'
+import { hasLayouts, layoutsOf } from './layouts.ts'
 import type { Names } from './names.ts'
 import { isGuarded, isRecorded } from './triggers.ts'
 
@@ -14,8 +15,8 @@ const outlineMs: Milliseconds = 1_000
 /** A table, and the state of its triggers. */
 export interface KnownTable extends Table {
   readonly fingerprint: string
-  /** Whether its triggers record each change in full. */
-  readonly isRecorded: boolean
+  /** The columns that are newer than its triggers. `undefined` if these do not record the others either. */
+  readonly unrecorded: readonly string[] | undefined
   /** Whether the other modes respect its global locks. */
   readonly isGuarded: boolean
 }
@@ -57,7 +58,7 @@ export class Catalog {
       try {
         table = await reading
       } finally {
-        if (table?.isRecorded !== true) this.#tables.delete(name)
+        if (table?.unrecorded === undefined) this.#tables.delete(name)
       }
       if (table !== undefined) found.push(table)
     }
@@ -66,6 +67,10 @@ export class Catalog {
 
   clear(): void {
     this.#outline = undefined
+    this.clearTables()
+  }
+
+  clearTables(): void {
     this.#tables.clear()
   }
 
@@ -78,8 +83,23 @@ export class Catalog {
     return {
       ...table,
       fingerprint: String(row['fingerprint']),
-      isRecorded: isRecorded(engine, table),
+      unrecorded: await unrecordedColumns(engine, run, table),
       isGuarded: isGuarded(engine, table),
     }
   }
+}
+
+async function unrecordedColumns(
+  engine: Engine,
+  run: Statement,
+  table: Table,
+): Promise<readonly string[] | undefined> {
+  if (isRecorded(engine, table)) return []
+  const layouts = (await hasLayouts(engine, run)) ? await layoutsOf(run, table.name) : []
+  const recorded = layouts
+    .map((layout) =>
+      table.columns.filter(({ name }) => layout.columns.some((one) => one.name === name)),
+    )
+    .find((columns) => isRecorded(engine, { ...table, columns }))
+  return recorded && table.columns.filter((one) => !recorded.includes(one)).map(({ name }) => name)
 }

@@ -1,5 +1,6 @@
 /** Finds the tables that a statement may change, and refuses it unless triggers record all of them. */
 import { TxError } from '../../core/tx-error.ts'
+import type { SentStatement } from '../../local/undecided/undo-log.ts'
 import { outboxRefusal } from '../outbox-refusal.ts'
 import type { Catalog, KnownTable } from './catalog.ts'
 import type { Definition, Outline } from './engine.ts'
@@ -16,6 +17,8 @@ interface Context {
 export interface Reach {
   readonly outline: Outline
   readonly tables: readonly KnownTable[]
+  /** Whether it names each of them, and goes through no view, routine or cascade. */
+  readonly isDirect: boolean
   /** A target that is neither a table nor a view. Unless it is temporary, the server rejects the statement. */
   readonly unknown: string | undefined
 }
@@ -26,17 +29,19 @@ export interface Reach {
  * @throws {TxError} `cannot-undo`.
  */
 export async function reachOf(
-  sql: string,
+  statement: SentStatement,
   locked: string | undefined,
   context: Context,
 ): Promise<Reach> {
+  const { sql } = statement
   let reach = await cachedReachOf(sql, locked, context)
   if (reach.unknown !== undefined) {
     context.catalog.clear()
     reach = await cachedReachOf(sql, locked, context)
   }
-  for (const { name, isRecorded, isGuarded } of reach.tables) {
-    if (!isRecorded) throw notEnabled(name)
+  for (const table of reach.tables) {
+    const { name, isGuarded } = table
+    if (!isRecorded(table, statement, reach)) throw new NotEnabled(name, table)
     if (!isGuarded)
       context.warnOnce(
         `XA, TCC and sagas ignore the global locks of AT on ${name}. Call enable() again`,
@@ -45,9 +50,41 @@ export async function reachOf(
   return reach
 }
 
-export function notEnabled(table: string): TxError {
-  const text = `the table ${table} is new or has changed, is not enabled for AT, or this account cannot see its triggers. Call enable(), with this table if you list them`
-  return new TxError('cannot-undo', text)
+/** The refusal of a change that no trigger would record in full. */
+export class NotEnabled extends TxError {
+  /** Whether the table has outdated triggers, which a migration may be about to replace. */
+  readonly isMigrating: boolean
+
+  constructor(name: string, table?: KnownTable) {
+    const text = `the table ${name} is new or has changed, is not enabled for AT, or this account cannot see its triggers. Call enable(), with this table if you list them`
+    super('cannot-undo', text)
+    this.isMigrating = table?.triggers.some((one) => /^lockstep_(?!guard_)/.test(one)) === true
+  }
+}
+
+/** A statement that knows nothing of a new column goes on working with the old triggers. */
+function isRecorded(
+  { unrecorded, automaticColumns = [] }: KnownTable,
+  { sql, values }: SentStatement,
+  { isDirect }: Reach,
+): boolean {
+  if (unrecorded === undefined) return false
+  if (unrecorded.length === 0) return true
+  // `mysql2` takes the names of columns from `??`, and from the keys of an object.
+  const hidesNames =
+    sql.includes('??') ||
+    [values]
+      .flat()
+      .some(
+        (one) =>
+          typeof one === 'object' &&
+          one !== null &&
+          !(one instanceof Date) &&
+          !ArrayBuffer.isView(one),
+      )
+  const isChanged = (name: string): boolean =>
+    automaticColumns.includes(name) || mentions(sql, '', { database: '', name })
+  return isDirect && !hidesNames && !unrecorded.some(isChanged)
 }
 
 async function cachedReachOf(
@@ -73,7 +110,7 @@ async function cachedReachOf(
   const known = new Set([...tables, ...outline.definitions].map(({ name }) => names.key(name)))
   // The first name in a multi-table DELETE may be an alias.
   const unknown = targets.some((one) => known.has(one)) ? undefined : targets[0]
-  return { outline, tables, unknown }
+  return { outline, tables, unknown, isDirect: reached.length === targets.length }
 }
 
 /** The tables behind a statement's views, routines and cascades. A definition may change whatever it names. */

@@ -19,6 +19,8 @@ export interface Table {
   readonly columns: readonly Column[]
   /** The names of all its triggers, ours too. */
   readonly triggers: readonly string[]
+  /** The columns that an update changes without naming them. */
+  readonly automaticColumns?: readonly string[]
   /** Why an event could not be undone in this kind of database. */
   refusalOf?(event: RowEvent): string | undefined
   /** An expression that says whether an event may change other rows without firing their triggers. */
@@ -145,6 +147,8 @@ export interface Engine {
   withFixedSettings<Value>(run: Statement, work: () => Promise<Value>): Promise<Value>
   /** Runs a statement without foreign keys. Only for a server that cannot delete a row that refers to itself. */
   withoutForeignKeys?(run: Statement, sql: string): Promise<unknown>
+  /** Lets the statements that run during a rollback notice it. */
+  leaveTraces?(run: Statement, branch: string): Promise<void>
   /** Sets up a local transaction for a rollback. Returns the runner for its statements. */
   beginUndo(run: Statement): Promise<Statement>
 }

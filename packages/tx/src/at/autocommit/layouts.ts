@@ -8,7 +8,7 @@ import { asciiJson, readStored } from '../../core/stored-value.ts'
 import type { SqlDatabase, Statement } from '../../local/port.ts'
 import type { Column, Engine, Table } from './engine.ts'
 
-/** The columns in a table's undo records whose position is above `since`. */
+/** The columns in a table's undo records whose position is above `since`, if they have as many values. */
 export interface Layout {
   readonly since: number
   readonly columns: readonly Column[]
@@ -34,7 +34,7 @@ export function hasLayouts(engine: Engine, run: Statement): Promise<boolean> {
 
 /** A table's layouts, the latest first. */
 export async function layoutsOf(run: Statement, table: string): Promise<readonly Layout[]> {
-  const sql = `select since, layout from ${layoutTable} where relation = ? order by since desc`
+  const sql = `select since, layout from ${layoutTable} where relation = ? order by version desc`
   return (await run(sql, [table])).map(({ since, layout }) => ({
     since: Number(since),
     columns: readStored(layoutTable, columnsSchema, JSON.parse(String(layout))),
@@ -48,13 +48,18 @@ export async function storeLayout(
   isRecorded: boolean,
 ): Promise<void> {
   const layout = asciiJson(columns)
-  const [latest] = await layoutsOf(run, name)
+  const earlier = await layoutsOf(run, name)
+  const [latest] = earlier
   if (asciiJson(latest?.columns ?? []) === layout) return
   const pending = 'select max(position) as position from lockstep_change where relation = ?'
   const [last] = isRecorded && latest === undefined ? [] : await run(pending, [name])
   const since = Number(last?.['position'] ?? 0)
-  await run(`delete from ${layoutTable} where relation = ? and since > ?`, [name, since])
-  await run(`replace into ${layoutTable} values (?, ?, ?)`, [name, since, layout])
+  await run(`replace into ${layoutTable} values (?, ?, ?, ?)`, [
+    name,
+    earlier.length,
+    since,
+    layout,
+  ])
 }
 
 /**

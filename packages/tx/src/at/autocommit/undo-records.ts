@@ -61,8 +61,10 @@ function recordedColumns(
   isForced: boolean,
 ): readonly Column[] {
   const count = String(row['image_after'] ?? row['image_before']).split(',').length
-  const stored = layouts.find(({ since }) => since < Number(row['position']))?.columns
-  if (stored?.length === count) return stored
+  const stored = layouts.find(
+    ({ since, columns }) => since < Number(row['position']) && columns.length === count,
+  )
+  if (stored !== undefined) return stored.columns
   // Most new columns come last. The check for a dirty write tests this guess, but not for a deleted row.
   return row['image_after'] !== null || isForced ? current.slice(0, count) : current
 }

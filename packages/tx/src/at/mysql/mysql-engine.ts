@@ -1,7 +1,8 @@
 import type { SqlDriver } from '@lockstep/drivers'
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { quotes } from '../../local/masked-sql.ts'
 import { writeRecordingBody } from '../../local/mysql/global-locks.ts'
+import { hexLiteral } from '../../local/mysql/mysql-undo-log.ts'
+import { leaveTraces } from '../../local/mysql/rollback-traces.ts'
 import type { Statement } from '../../local/port.ts'
 import type { Engine, Outline } from '../autocommit/engine.ts'
 import { namesOf } from './names.ts'
@@ -19,9 +20,7 @@ import {
 
 /** What a backslash means in quotes depends on the `sql_mode`. */
 const text = (value: string): string =>
-  value.includes('\\')
-    ? `_utf8mb4 x'${bytesToHex(utf8ToBytes(value))}'`
-    : `'${value.replaceAll("'", "''")}'`
+  value.includes('\\') ? hexLiteral(value) : `'${value.replaceAll("'", "''")}'`
 const branch = '@lockstep_branch'
 
 /** Triggers and catalog of MySQL and MariaDB. */
@@ -65,7 +64,8 @@ const statements: Omit<Engine, 'check' | 'tables' | 'columns' | 'foreignKeysTo'>
     ) engine InnoDB collate ascii_bin`,
   ],
   layoutSchema: `create table if not exists lockstep_layout (
-    relation varchar(64), since bigint, layout longtext not null, primary key (relation, since)
+    relation varchar(64), version int, since bigint not null, layout longtext not null,
+    primary key (relation, version)
   ) engine InnoDB collate utf8mb4_bin`,
   insertId: 'concat(last_insert_id())',
   lostState: /\b(?:row_count|found_rows)(?=\s*\()|@@(?:\w+\.)?(?:warning|error)_count\b/i,
@@ -77,7 +77,7 @@ const statements: Omit<Engine, 'check' | 'tables' | 'columns' | 'foreignKeysTo'>
   outline,
   tableNames,
   hasTable,
-  fingerprint: (table) => fingerprintOf(`_utf8mb4 x'${bytesToHex(utf8ToBytes(table))}'`),
+  fingerprint: (table) => fingerprintOf(hexLiteral(table)),
   keysVersion: keysVersionOf,
   lockSchema: (run, table) => run(`select 1 from ${table} limit 0 for update`),
   literals: (values) => {
@@ -94,15 +94,14 @@ const statements: Omit<Engine, 'check' | 'tables' | 'columns' | 'foreignKeysTo'>
     `if ${condition} then signal sqlstate '45000' set message_text = ${text(reason)}; end if`,
   recording: async (run, { branch: id, insertId }, work) => {
     await run(`set ${branch} = ?, @lockstep_insert_id = last_insert_id(${insertId})`, [id])
-    try {
-      return await work()
-    } finally {
-      // After a failed statement this repeats its error, and `MysqlTransactions` closes the connection.
-      await run(`set ${branch} = null`)
-    }
+    // If a statement of the work fails, `MysqlTransactions` resets the variable or closes the connection.
+    const value = await work()
+    await run(`set ${branch} = null`)
+    return value
   },
   withFixedSettings: (run, work) => withSettings(run, fixedSettings, work),
   withoutForeignKeys: (run, sql) => withSettings(run, { foreign_key_checks: '0' }, () => run(sql)),
+  leaveTraces,
   beginUndo: (run) => Promise.resolve(run),
 }
 

@@ -58,8 +58,12 @@ export async function tableNames(run: Statement): Promise<readonly string[]> {
   return rows.map(({ name }) => String(name))
 }
 
+/** Within a transaction, MariaDB skips a table that DDL has locked. It lists its name all the same. */
 export async function hasTable(run: Statement, name: string): Promise<boolean> {
-  return (await run(`select 1 from ${tables} and table_name = ?`, [name])).length > 0
+  if ((await run(`select 1 from ${tables} and table_name = ?`, [name])).length > 0) return true
+  const listed = `select table_name from information_schema.tables
+    where table_schema = database() and ${isSameName('table_name', '?')}`
+  return (await run(listed, [name, name])).length > 0
 }
 
 interface CachedKeys {
@@ -130,6 +134,9 @@ export class MysqlTables {
       name,
       columns: storedColumns(product, all),
       triggers: present.map((one) => String(one['name'])),
+      automaticColumns: all
+        .filter((one) => Number(one['is_automatic']) === 1)
+        .map((one) => String(one['name'])),
       cascadesIf: (event, isKeyChanged) => {
         if (childBy(`on_${event}`) !== undefined) return 'true'
         return event === 'update' && childBy('on_new_key') !== undefined ? isKeyChanged : 'false'
@@ -147,7 +154,8 @@ export class MysqlTables {
 
   async #columnRows(run: Statement, table: string): Promise<Rows> {
     const sql = `select column_name as name, column_key as role, concat_ws(' ', data_type, character_set_name) as type,
-      ${isGenerated[await this.#product()]} as is_computed from ${columns} ? order by ordinal_position`
+      ${isGenerated[await this.#product()]} as is_computed, extra like '%on update%' as is_automatic
+      from ${columns} ? order by ordinal_position`
     return await run(sql, [table])
   }
 

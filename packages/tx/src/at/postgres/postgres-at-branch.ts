@@ -8,7 +8,7 @@ import type { StatementKind } from '../../local/postgres/statement-kind.ts'
 import { WriteDetector } from '../../local/postgres/write-detector.ts'
 import type { Branch } from '../../core/resource.ts'
 import { TxError } from '../../core/tx-error.ts'
-import { type AtOptions, whenUnlocked } from '../../local/lock-wait.ts'
+import { type AtOptions, isRowLocked, whenUnlocked } from '../../local/lock-wait.ts'
 import { notifies, notifiersIn } from '../../local/postgres/notifications.ts'
 import { outboxRefusal } from '../outbox-refusal.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
@@ -36,6 +36,8 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   readonly #mutex = new Semaphore()
   /** Our savepoint is `fresh` until a statement follows it, then `used`, or `covered` by one of the application. */
   #savepoint: 'fresh' | 'used' | 'covered' = 'fresh'
+  /** Whether an undo record may have taken the session's latest value of a sequence. */
+  #mayHaveRecorded = false
   /** The final statement. Once it is sent, something may be committed. */
   #ending: Promise<unknown> | undefined
 
@@ -132,7 +134,11 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     }
     const isFirst = this.#savepoint === 'fresh'
     this.#savepoint = 'used'
-    return await this.#whenUnlocked(run, isFirst)
+    const send = (): Promise<unknown> => {
+      this.#local.throwIfEnded()
+      return run()
+    }
+    return await this.#whenUnlocked(() => this.#local.checked(statement, send), isFirst)
   }
 
   /**
@@ -150,7 +156,8 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
           if (!local.isOpen) throw local.endedError()
           return await run()
         },
-        isLocked: (error) => (error as { readonly code?: unknown }).code === sqlStates.locked,
+        isLocked: (error) =>
+          isRowLocked(error) || (error as { readonly code?: unknown }).code === sqlStates.locked,
         undo: async () => {
           if (!local.isOpen) return
           isOutside = isFirst
@@ -168,12 +175,25 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     throw new TxError('cannot-undo', text)
   }
 
+  #refuseLastval(sql: string): void {
+    const calls =
+      /\blastval"?\s*\(/i.test(sql) && this.#local.findStatement.names(sql).includes('lastval')
+    if (calls && (this.#mayHaveRecorded || /;\s*\S/.test(sql))) {
+      const text =
+        "under AT, lastval() would return the number of an undo record. Use RETURNING, or currval('sequence')"
+      throw new TxError('cannot-undo', text)
+    }
+    // Any other statement may write, if only by a function.
+    this.#mayHaveRecorded = !/^\s*select\s+(?:next|last)val\s*\([^;,]*$/i.test(sql)
+  }
+
   /** Refuses DDL before it runs. The prepare function (`lockstep.promise`) finds DDL that ran inside a function. */
   #admit(sql: string): void {
     const refusal = this.#local.refusalOf(sql)
     if (refusal !== undefined) throw refusal
     if (sql.startsWith('insert into lockstep_outbox ')) throw outboxRefusal()
     this.#refuseNotification(sql, [])
+    this.#refuseLastval(sql)
     const word = this.#local.findStatement(sql, definition)
     if (word === undefined) return
     const text = `${word.toUpperCase()} cannot be undone. Change the schema outside of the transaction`

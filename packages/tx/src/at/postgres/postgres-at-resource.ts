@@ -19,8 +19,12 @@ import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../.
 import { resourceDrivers } from '../../core/resource-drivers.ts'
 import type { BranchPhase } from '../../local/xid-rules.ts'
 import { type AtOptions, checkAtOptions } from '../../local/lock-wait.ts'
-import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
+import { forgetPlans } from '../../local/undecided/plan-cache.ts'
+import { resolvingRules, soundAtRules } from '../rules.ts'
+import { withRemedy } from '../undo.ts'
+import { disableTables } from './disable.ts'
 import { enableTables } from './enable.ts'
+import { fittedRecordsOf } from './fitted-records.ts'
 import { PostgresAtBranch, savepoint } from './postgres-at-branch.ts'
 import { PostgresUndo } from './postgres-undo.ts'
 import { imageSettings, triggerName } from './schema.ts'
@@ -72,6 +76,19 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     tables: readonly string[],
   ): Promise<void> {
     await enableTables(statementsOn(database), tables)
+    forgetPlans()
+  }
+
+  /**
+   * Removes the triggers of tables. Run this before a migration that drops a column or changes a primary key. AT
+   * refuses changes of these tables at once. Transactions that have changed them get five seconds to end, and one
+   * that takes longer causes a warning.
+   */
+  static async disable(
+    database: PostgresSource | PostgresClient,
+    tables: readonly string[],
+  ): Promise<void> {
+    await disableTables(statementsOn(database), tables)
   }
 
   async begin(branch: BranchOptions): Promise<Branch<PostgresSession<Connection>>> {
@@ -82,11 +99,11 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
       "select set_config('lockstep.role', current_user, true)",
       `savepoint ${savepoint}`,
     ]
-    const options = { id, timeoutMs, isolation, settings, branch }
+    const options = { id, timeoutMs, isolation, settings, branch, at: this.#lockWait }
     const local = await withBranchDeadline(branch, (deadline) =>
       LocalTransaction.begin(this.#driver, deadline, options),
     )
-    return new PostgresAtBranch(local, id, this.#lockWait, () => this.#undo(id, soundAtRules))
+    return new PostgresAtBranch(local, id, this.#lockWait, () => this.#undo(id))
   }
 
   async prepared(prefix: string): Promise<readonly string[]> {
@@ -112,7 +129,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
 
   async finish(branch: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
     if (decision === 'rollback') {
-      await this.#undo(branch.id, soundAtRules)
+      await this.#undo(branch.id)
       return 'rolled-back'
     }
     const wasOpen = (await this.#forget(branch.id)).has(branch.id)
@@ -143,7 +160,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
    * since.
    */
   async resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> {
-    await this.#undo(branch, resolvingRules(dirtyRows))
+    await this.#undo(branch, dirtyRows)
   }
 
   /** Removes a branch's undo records, batched with concurrent calls. Returns the branches that were open. */
@@ -171,7 +188,8 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   }
 
   /** Undoes a branch if it has committed, and makes sure that it never commits later. */
-  async #undo(id: string, rules: AtRules): Promise<void> {
+  async #undo(id: string, dirtyRows?: 'keep' | 'restore'): Promise<void> {
+    const rules = dirtyRows === undefined ? soundAtRules : resolvingRules(dirtyRows)
     const settings = [
       "set local lockstep.undoing = 'true'",
       'set constraints all deferred',
@@ -191,12 +209,12 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     }
     try {
       await own.query('select lockstep.begin_undo($1)', [id])
-      await new PostgresUndo(own).undo(id, rules)
+      await new PostgresUndo(own).undo(await fittedRecordsOf(own, id, dirtyRows === 'keep'), rules)
       await own.query('delete from lockstep.change where branch = $1', [id])
       await local.end('commit', 'COMMIT')
     } catch (error) {
       await local.rollback()
-      throw error
+      throw withRemedy(error, id)
     }
   }
 }

@@ -9,7 +9,6 @@
  * rows, that statement can fail. Then the records are replayed backwards as far as the foreign keys
  * allow, which moves the values back in a valid order, and the statement is tried again.
  */
-import type { TextRow } from '@lockstep/drivers'
 import type { OwnStatements } from '../../local/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { groupBy } from '../group-by.ts'
@@ -44,17 +43,11 @@ export class PostgresUndo {
   }
 
   /**
-   * Undoes all changes of a branch.
+   * Undoes all changes of a branch. `records` has the latest first.
    *
    * @throws {TxError} `dirty-write` if a row was changed without its global lock.
    */
-  async undo(branch: string, rules: AtRules): Promise<void> {
-    const { rows } = await this.#connection.query(
-      `select lockstep.full_name(relation) as table, key, before, after, coalesce(after, before) as sample
-       from lockstep.change where branch = $1 order by position desc`,
-      [branch],
-    )
-    const records = rows as readonly (TextRow & UndoRecord)[]
+  async undo(records: readonly UndoRecord[], rules: AtRules): Promise<void> {
     const inserted = netChanges(records).filter(
       ({ before, after }) => before === null && after !== null,
     )

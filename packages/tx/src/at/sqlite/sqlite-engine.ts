@@ -37,7 +37,8 @@ export const sqliteEngine: Engine = {
     'create index if not exists lockstep_change_row on lockstep_change (relation, row_key)',
   ],
   layoutSchema: `create table if not exists lockstep_layout (
-    relation text, since integer, layout text not null, primary key (relation, since)
+    relation text, version integer, since integer not null, layout text not null,
+    primary key (relation, version)
   )`,
   insertId: 'cast(last_insert_rowid() as text)',
   lostState: /\b(?:total_)?changes(?=\s*\(\s*\))/i,

@@ -8,15 +8,15 @@
  */
 import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
 import { withReserve } from '@lockstep/drivers/internal'
-import type { Milliseconds } from '@lockstep/process'
 import { TxError } from '../../core/tx-error.ts'
 import { withQueryTimeout } from '../query-timeout.ts'
 import { isRowLocked, whenUnlocked } from '../lock-wait.ts'
+import { isOwnBranch, type Reader, type UndecidedCheck } from '../undecided/undecided-check.ts'
+import type { SentStatement } from '../undecided/undo-log.ts'
+import { mysqlUndecidedCheck, queuedMs } from './mysql-undo-log.ts'
 
 /** Beyond this many rows, a transaction waits for every global lock of the database. */
 const rowsMax = 1_000
-/** The pool may be full of transactions that each need the second connection. */
-const queuedMs: Milliseconds = 10
 
 /** One row, or without a table the whole database. */
 interface Write {
@@ -45,20 +45,31 @@ export function writeRecordingBody(table: string, keys: readonly string[], isWid
 export class GlobalLockCheck {
   readonly #driver: SqlDriver
   readonly #connection: SqlConnection
-  /** The ID prefix of the same global transaction's branches. Their locks do not count. */
-  readonly #ownPrefix: string | undefined
+  readonly #reader: Reader
+  readonly #undecided: UndecidedCheck
   #isRecording = false
 
   constructor(driver: SqlDriver, connection: SqlConnection, branch: string | undefined) {
     this.#driver = driver
     this.#connection = connection
-    this.#ownPrefix = branch?.includes('/') === true ? branch.replace(/[^/]*$/, '') : undefined
+    this.#reader = { id: branch }
+    this.#undecided = mysqlUndecidedCheck(driver, connection, this.#reader)
   }
 
-  /** Call this before each statement of the application. */
-  async beforeStatement(): Promise<void> {
-    if (this.#isRecording) return
+  /**
+   * Runs a statement of the application.
+   *
+   * @throws {TxError} `row-locked`.
+   */
+  async run<Result>(statement: SentStatement, send: () => Promise<Result>): Promise<Result> {
+    if (!this.#isRecording) await this.#startRecording()
+    return await this.#undecided.run(statement, send)
+  }
+
+  async #startRecording(): Promise<void> {
     this.#isRecording = true
+    // Between two statements of the application, this would change what `row_count()` returns.
+    await this.#undecided.isNeeded()
     // Under the `sql_mode` EMPTY_STRING_IS_NULL, an empty list would be null.
     await this.#connection.query(
       "set @lockstep_count = 0, @lockstep_rows = ';', @lockstep_wide = ','",
@@ -104,7 +115,9 @@ export class GlobalLockCheck {
     let holders: ReadonlySet<unknown> | undefined
     const run = async (): Promise<void> => {
       const found = await withQueryTimeout(withReserve(this.#driver, queuedMs).query(sql, rows))
-      const locks = found.rows.filter(({ branch }) => holders?.has(branch) ?? !this.#isOwn(branch))
+      const locks = found.rows.filter(
+        ({ branch }) => holders?.has(branch) ?? !isOwnBranch(this.#reader, String(branch)),
+      )
       holders = new Set(locks.map(({ branch }) => branch))
       const [lock] = locks
       if (lock === undefined) return
@@ -113,9 +126,5 @@ export class GlobalLockCheck {
       throw new TxError('row-locked', text)
     }
     await whenUnlocked({ run, isLocked: isRowLocked }, {})
-  }
-
-  #isOwn(branch: unknown): boolean {
-    return this.#ownPrefix !== undefined && String(branch).startsWith(this.#ownPrefix)
   }
 }

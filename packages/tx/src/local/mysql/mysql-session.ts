@@ -43,7 +43,7 @@ export function mysqlSession<Connection extends MysqlConnection>(
 export function guardedSession<Connection extends MysqlConnection>(
   connection: Connection,
   guard: StatementGuard,
-  locks: GlobalLockCheck | undefined,
+  locks: Pick<GlobalLockCheck, 'run'> | undefined,
   {
     heard: onStatement,
     earlyEndCheck,
@@ -53,9 +53,13 @@ export function guardedSession<Connection extends MysqlConnection>(
     onStatement?.(sqlOf([sql]))
     return guard.run(async () => {
       await earlyEndCheck?.beforeStatement(sqlOf([sql]))
-      await locks?.beforeStatement()
-      if (method === 'execute') notePrepared(connection, sql)
-      const result = await connection[method](sql, values)
+      const send = (): ReturnType<MysqlConnection['query']> => {
+        if (method === 'execute') notePrepared(connection, sql)
+        return connection[method](sql, values)
+      }
+      const given: unknown = values ?? Reflect.get(Object(sql), 'values')
+      const statement = { sql: sqlOf([sql]), values: given, isPrepared: method === 'execute' }
+      const result = await (locks?.run(statement, send) ?? send())
       earlyEndCheck?.afterStatement(result[0])
       return result
     })

@@ -5,6 +5,7 @@ import { withQueryTimeout } from '../query-timeout.ts'
 import { connectionTo, type TransactionConnection, withBranchDeadline } from '../connection.ts'
 import { checkMysqlServer, driverOf } from '../client-checks.ts'
 import { interrupt } from '../interrupt.ts'
+import { isRowLocked } from '../lock-wait.ts'
 import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../port.ts'
 import { StatementGuard } from '../statement-guard.ts'
 import { EarlyEndCheck } from './early-end-check.ts'
@@ -15,6 +16,7 @@ import {
   type MysqlSession,
   type MysqlSource,
 } from './mysql-session.ts'
+import { mysqlUndecidedCheck } from './mysql-undo-log.ts'
 
 const dialect: SqlDialect = {
   now: 'unix_timestamp()',
@@ -27,6 +29,9 @@ const dialect: SqlDialect = {
   tableOptions: 'engine InnoDB',
   isName: (text) => text.length <= 191 && /^\p{ASCII}*$/u.test(text),
 }
+
+/** An AT statement that waits is repeated often, and should not need a new connection each time. */
+const endRecording = 'set @lockstep_branch = null'
 
 /** Local transactions in MariaDB or MySQL, by a pool of `mysql2/promise`. */
 export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnection>
@@ -54,7 +59,7 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
   transaction<Value>(
     timeoutMs: Milliseconds,
     work: (session: MysqlSession<Connection>, run: Statement) => Promise<Value>,
-    { branch, heard: onStatement, isAt = false, kept }: LocalUse = {},
+    { branch, heard: onStatement, isAt = false, kept, reader }: LocalUse = {},
   ): Promise<Value> {
     return withBranchDeadline(branch ?? { timeoutMs }, async (deadline) => {
       await orAborted(checkMysqlServer(this.builtOn), deadline)
@@ -72,7 +77,15 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
           await run('set transaction isolation level read committed')
         await run('start transaction')
         const use = { ...(onStatement && { heard: onStatement }), earlyEndCheck }
-        return await work(guardedSession(connection.client, guard, locks, use), run)
+        return await work(
+          guardedSession(
+            connection.client,
+            guard,
+            locks ?? (reader && mysqlUndecidedCheck(this.builtOn, connection, reader)),
+            use,
+          ),
+          run,
+        )
       }
       try {
         const value = await orAborted(begunWork(), deadline)
@@ -88,6 +101,8 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
         // The server rolls back what a closed connection left. After a failure or a timeout, the work could
         // not reset its variables.
         if (guard.isBusy) await interrupt(this.builtOn, connection)
+        else if (isAt && isRowLocked(error) && !deadline.aborted)
+          await rollBack(connection, completion, endRecording)
         else if (guard.hasFailed || deadline.aborted) connection.release(true)
         else await rollBack(connection, completion)
         throw reported
@@ -96,9 +111,16 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
   }
 }
 
-function rollBack(connection: SqlConnection, completion: string): Promise<void> {
-  return withQueryTimeout(connection.query(`rollback${completion}`)).then(
-    () => connection.release(),
-    () => connection.release(true),
-  )
+async function rollBack(
+  connection: SqlConnection,
+  completion: string,
+  ...resets: readonly string[]
+): Promise<void> {
+  try {
+    for (const sql of [...resets, `rollback${completion}`])
+      await withQueryTimeout(connection.query(sql))
+    connection.release()
+  } catch {
+    connection.release(true)
+  }
 }

@@ -1,12 +1,15 @@
 import { postgresLiteral, type SqlDriver } from '@lockstep/drivers'
-import { afterPin, inQueryForm, sqlOf } from '@lockstep/drivers/internal'
+import { afterPin, inQueryForm, sqlOf, withQueryForms } from '@lockstep/drivers/internal'
 import { type Milliseconds, orAborted, type Signal } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
 import { transactionOver, TxError } from '../../core/tx-error.ts'
 import { withQueryTimeout, queryTimeoutMs } from '../query-timeout.ts'
 import { type BranchWait, connectionTo, type TransactionConnection } from '../connection.ts'
 import { interrupt } from '../interrupt.ts'
+import type { AtOptions } from '../lock-wait.ts'
+import { mayWriteOrLock, type Reader } from '../undecided/undecided-check.ts'
 import { begin } from './begin.ts'
+import { type CheckedRun, postgresCheck } from './postgres-check.ts'
 import type { OwnStatements, PostgresConnection } from './postgres-client.ts'
 import { type FindStatement, statementFinder, type StatementKind } from './statement-kind.ts'
 
@@ -18,6 +21,8 @@ export interface LocalOptions {
   readonly timeoutMs: number
   /** Set if the transaction is part of a global one. */
   readonly branch?: BranchWait | undefined
+  /** Set for an AT branch. */
+  readonly at?: AtOptions
   /** By default that of the database. */
   readonly isolation?: 'read committed'
   /** Statements that follow `begin` immediately. */
@@ -49,6 +54,8 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   /** Runs statements in the transaction as the client does, and checks nothing. */
   readonly connection: Pick<Connection, 'query'>
   readonly own: OwnStatements
+  /** Runs a statement so that it trusts no undecided change of AT. One call at a time. */
+  readonly checked: CheckedRun
   readonly findStatement: FindStatement
   readonly driver: SqlDriver
   /** The rows of the last of the `settings`, once the transaction has begun. */
@@ -63,6 +70,10 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   /** Whether the last statement was sent. After it the connection may serve another caller. */
   #isEnded = false
   #isPinned = false
+  /** Whether the statements that are still in the queue must not be sent. */
+  #isAbandoned = false
+  /** The end of the application's queued statements. A checked one is several, and nothing may come between them. */
+  #queue: Promise<void> | undefined
 
   /** The deadline ends the wait for a connection. */
   static async begin<Connection extends PostgresConnection>(
@@ -85,7 +96,12 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     ]
     const pooled = await connectionTo(driver, deadline, branch)
     try {
-      return new LocalTransaction(driver, pooled, findStatement, { id, opening, limit })
+      return new LocalTransaction(driver, pooled, findStatement, {
+        id,
+        opening,
+        limit,
+        reader: { id: branch?.id, at: options.at },
+      })
     } catch (error) {
       pooled.release(true)
       throw error
@@ -100,12 +116,28 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
       id,
       opening,
       limit,
-    }: { readonly id: string; readonly opening: readonly string[]; readonly limit: Milliseconds },
+      reader,
+    }: {
+      readonly id: string
+      readonly opening: readonly string[]
+      readonly limit: Milliseconds
+      readonly reader: Reader
+    },
   ) {
     const { query, whenBegun, openingRows } = begin(pooled.client, opening)
     this.openingRows = openingRows
     this.connection = { query }
-    this.own = { query: (sql, values) => whenBegun(() => pooled.query(sql, values)) }
+    const send = <Result>(request: () => Promise<Result>): Promise<Result> =>
+      whenBegun(() => (this.#isAbandoned ? Promise.reject(this.endedError()) : request()))
+    const direct: OwnStatements['query'] = (sql, values) => send(() => pooled.query(sql, values))
+    this.own = {
+      query: (sql, values) => this.#queue?.then(() => direct(sql, values)) ?? direct(sql, values),
+    }
+    this.checked = postgresCheck(
+      driver,
+      { query: direct, execute: (sql, values) => send(() => pooled.execute(sql, values)) },
+      reader,
+    )
     this.findStatement = findStatement
     this.#pooled = pooled
     this.driver = driver
@@ -129,9 +161,26 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
 
   /** Runs a statement of the application, in any form of `pg`, unless it is forbidden. */
   run(...statement: Parameters<PostgresConnection['query']>): unknown {
-    const refusal = this.refusalOf(sqlOf(statement))
-    if (refusal === undefined) return this.connection.query(...statement)
-    return inQueryForm(statement, Promise.reject(refusal))
+    const sql = sqlOf(statement)
+    const refusal = this.refusalOf(sql)
+    if (refusal !== undefined) return inQueryForm(statement, Promise.reject(refusal))
+    if (this.#queue === undefined && !mayWriteOrLock(sql))
+      return this.connection.query(...statement)
+    return withQueryForms((...plain) => this.#enqueue(plain as typeof statement))(...statement)
+  }
+
+  #enqueue(statement: Parameters<PostgresConnection['query']>): Promise<unknown> {
+    const run = (): Promise<unknown> =>
+      this.checked(statement, () =>
+        this.#isAbandoned ? Promise.reject(this.endedError()) : this.connection.query(...statement),
+      )
+    const result = this.#queue?.then(run) ?? run()
+    const leave = (): void => {
+      if (this.#queue === queue) this.#queue = undefined
+    }
+    const queue: Promise<void> = result.then(leave, leave)
+    this.#queue = queue
+    return result
   }
 
   /**
@@ -174,6 +223,13 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     this.throwIfEnded()
     this.#isOpen = false
     this.#isEnded = true
+    if (expected !== 'ROLLBACK' && this.#queue !== undefined)
+      await endsWithin(this.#queue, { timeoutMs: this.#endMs }).then((hasEnded) => {
+        if (hasEnded) return
+        this.release(true)
+        throw new TxError('rolled-back', 'the work ended before one of its statements')
+      })
+    this.#isAbandoned = true
     const result = await this.#orDiscard(then === 'pin' ? `${sql}; begin` : sql)
     this.#isPinned = then === 'pin'
     // Several statements have a result each.

@@ -6,6 +6,8 @@ import { refuseEnding } from '../ending-statements.ts'
 import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../port.ts'
 import { asRowLocked, guardedTable, guardWrites, withGuards } from './global-locks.ts'
 import { StatementGuard } from '../statement-guard.ts'
+import { mayWriteOrLock, refuseUndecided } from '../undecided/undecided-check.ts'
+import { sqliteUndoLog } from './sqlite-undo-log.ts'
 
 /** Runs statements of one transaction in SQLite. */
 export interface SqliteSession {
@@ -43,7 +45,7 @@ export class SqliteTransactions implements SqlDatabase<SqliteSession> {
   transaction<Value>(
     timeoutMs: Milliseconds,
     work: (session: SqliteSession, run: Statement) => Promise<Value>,
-    { branch, heard: onStatement, isAt = false }: LocalUse = {},
+    { branch, heard: onStatement, isAt = false, reader = { id: branch?.id } }: LocalUse = {},
   ): Promise<Value> {
     return withBranchDeadline(branch ?? { timeoutMs }, async (deadline) => {
       const connection = await connectionTo(this.builtOn, deadline, branch)
@@ -57,6 +59,11 @@ export class SqliteTransactions implements SqlDatabase<SqliteSession> {
           const { rows } = await guard.run(async () => {
             refuseEnding(sql, 'sqlite')
             isGuarded ??= await guardWrites(connection, branch?.id)
+            if ((isGuarded || reader.at !== undefined) && mayWriteOrLock(sql))
+              await refuseUndecided(sqliteUndoLog(this.builtOn, connection), reader, {
+                sql,
+                values,
+              })
             const execute = (): ReturnType<typeof connection.execute> =>
               connection.execute(sql, values as readonly SqlValue[]).catch(asRowLocked)
             return await (isGuarded ? withGuards(connection, sql, execute) : execute())

@@ -1,0 +1,107 @@
+/** AT beside other transactions, other tables and migrations. */
+import { sqlDriver } from '@lockstep/drivers'
+import { hasServer } from '@lockstep/servers'
+import type { Pool as MysqlPool } from 'mysql2/promise'
+import type { Pool } from 'pg'
+import { beforeAll, describe, expect, test } from 'vitest'
+import {
+  mysqlAtResource,
+  MysqlResource,
+  PostgresAtResource,
+  PostgresResource,
+} from '../../src/index.ts'
+import { connectionStateHolds } from '../at/connection-state-cases.ts'
+import { type LivingDatabase, undecided } from '../at/living-database.ts'
+import { migrationsHold } from '../at/migration-cases.ts'
+import { undecidedChangesHold } from '../at/undecided-cases.ts'
+import { counted } from './bank.ts'
+import { sharedServer } from './shared-servers.ts'
+
+type Observe = Parameters<typeof counted>[1]
+
+/** `observed` makes a resource at READ COMMITTED whose statements go through a function. */
+function livingDatabaseHolds(
+  database: LivingDatabase,
+  observed: (observe: Observe) => Parameters<typeof undecided>[0],
+): void {
+  undecidedChangesHold(database)
+  migrationsHold(database)
+  connectionStateHolds(database)
+
+  test('a statement is repeated if a change comes just before it, and goes just after it', async () => {
+    await database.plain().query('create table seat (id int primary key, price int)')
+    await database.plain().query('insert into seat values (1, 10), (2, 10)')
+    await database.enable(['seat'])
+    const raise = 'update seat set price = price + 1 where price > 0'
+    let runs = 0
+    const resource = observed(async (begin, statement) => {
+      if (statement?.sql !== raise || runs++ > 0) return await begin()
+      const { end } = await undecided(database.at(0), (db) =>
+        db.query('delete from seat where id = 1'),
+      )
+      return await begin().finally(() => end('rollback'))
+    })
+    await (await undecided(resource, (db) => db.query(raise))).end('commit')
+    const { rows } = await database.driver().query('select price from seat')
+    expect([runs, rows]).toEqual([2, [{ price: '11' }, { price: '11' }]])
+  })
+}
+
+describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
+  const create = sharedServer('mariadb')
+  let pool: MysqlPool
+  beforeAll(async () => {
+    pool = await create('living')
+    await pool.query('alter database living character set utf8mb4')
+  })
+  livingDatabaseHolds(
+    {
+      dialect: 'mysql',
+      plain: () => pool,
+      driver: () => sqlDriver(pool),
+      at: (lockWaitMs) => mysqlAtResource(pool, { lockWaitMs }),
+      xa: () => new MysqlResource(pool),
+      enable: (tables) => mysqlAtResource(pool).enable(tables),
+      disable: (tables) => mysqlAtResource(pool).disable(tables),
+    },
+    (observe) => mysqlAtResource(counted(pool, observe), { lockWaitMs: 60_000 }),
+  )
+
+  test('a table that is not in the list gets no trigger, and its catalog is never sent', async () => {
+    const own = await create('listed')
+    await own.query('create table ticket (id int primary key, n bigint) select 1 as id, 100 as n')
+    await own.query('create table item (id int primary key)')
+    let replies = ''
+    const at = mysqlAtResource(
+      counted(own, async (begin, statement) => {
+        const result = await begin()
+        if (statement !== undefined) replies += JSON.stringify(Object(result)[0])
+        return result
+      }),
+    )
+    await at.enable(['item'])
+    await (await undecided(at, (db) => db.query('insert into item values (1)'))).end('rollback')
+    expect([replies.includes('item'), replies.includes('ticket')]).toEqual([true, false])
+    expect((await own.query('update ticket set n = last_insert_id(n + 1)'))[0]).toMatchObject({
+      insertId: 101,
+    })
+  })
+})
+
+describe.skipIf(!hasServer('postgres'))('in PostgreSQL', () => {
+  const create = sharedServer('postgres')
+  let pool: Pool
+  beforeAll(async () => void (pool = await create('living')))
+  livingDatabaseHolds(
+    {
+      dialect: 'postgres',
+      plain: () => pool,
+      driver: () => sqlDriver(pool),
+      at: (lockWaitMs) => new PostgresAtResource(pool, { lockWaitMs }),
+      xa: () => new PostgresResource(pool),
+      enable: (tables) => PostgresAtResource.enable(pool, tables),
+      disable: (tables) => PostgresAtResource.disable(pool, tables),
+    },
+    (observe) => new PostgresResource(counted(pool, observe)),
+  )
+})
