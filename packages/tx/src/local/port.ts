@@ -4,7 +4,7 @@ import type { Milliseconds } from '@lockstep/process'
 import { TxError } from '../core/tx-error.ts'
 import type { BranchWait } from './connection.ts'
 import type { KeptConnection } from './kept-connection.ts'
-import type { Reader } from './undecided/undecided-check.ts'
+import type { Reader } from './undecided/reader.ts'
 
 /** Runs a statement of this package. A `?` stands for each value. Returns the rows, if it has any. */
 export type Statement = (

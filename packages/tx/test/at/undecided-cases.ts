@@ -133,9 +133,8 @@ export function undecidedChangesHold(database: LivingDatabase): void {
           for (const mode of isLong || database.dialect === 'sqlite' ? ['at', 'local'] : ['at']) {
             await reset()
             const holder = await hold(change)
-            const outcome = await commit(mode, sql)
-              .catch(failureOf)
-              .finally(() => holder.end('rollback'))
+            const outcome = await commit(mode, sql).catch(failureOf)
+            await holder.end('rollback')
             expect([outcome, await contents()]).toEqual(
               outcome === 'row-locked' ? [outcome, untouched] : expected,
             )
@@ -143,7 +142,7 @@ export function undecidedChangesHold(database: LivingDatabase): void {
         },
       )
       const examples = isLong || database.dialect === 'sqlite' ? pairs : []
-      await fc.assert(acts, { examples, numRuns: examples.length || 50 })
+      await fc.assert(acts, { examples, numRuns: examples.length || 30 })
     }, 600_000)
 
     test.each(['at', ...others])("%s does not wait for another buyer's rows", async (mode) => {

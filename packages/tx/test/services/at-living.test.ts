@@ -39,7 +39,9 @@ function livingDatabaseHolds(
       const { end } = await undecided(database.at(0), (db) =>
         db.query('delete from seat where id = 1'),
       )
-      return await begin().finally(() => end('rollback'))
+      const result = await begin()
+      await end('rollback')
+      return result
     })
     await (await undecided(resource, (db) => db.query(raise))).end('commit')
     const { rows } = await database.driver().query('select price from seat')
@@ -66,6 +68,21 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
     },
     (observe) => mysqlAtResource(counted(pool, observe), { lockWaitMs: 60_000 }),
   )
+
+  test('the check fixes no snapshot, leaves row_count() alone, and does not block enable', async () => {
+    const own = await create('unseen')
+    await own.query('create table item (id int primary key, n int) select 1 as id, 0 as n')
+    await mysqlAtResource(own).enable()
+    const { value, end } = await undecided(new MysqlResource(own), async (db) => {
+      await db.query('select n from item where id = 1 for update')
+      await own.query('insert into item values (2, 0)')
+      await mysqlAtResource(own).enable()
+      await db.query('update item set n = 1 where id in (1)')
+      return await db.query('select row_count() as changed, count(*) as seen from item')
+    })
+    await end('commit')
+    expect(Object(value)[0]).toEqual([{ changed: 1, seen: 2 }])
+  })
 
   test('a table that is not in the list gets no trigger, and its catalog is never sent', async () => {
     const own = await create('listed')

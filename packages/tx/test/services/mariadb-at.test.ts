@@ -210,7 +210,7 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB with undo records', () => {
       test('goes on when the holder of the lock commits', async () => {
         const at = mysqlAtResource(pool)
         const id = await promised(at, 'update box set amount = 1')
-        await step('update box set amount = amount + 1', async () => {
+        await step('update box set amount = amount + 1 where id = 1', async () => {
           void at.finish({ id, evidence: '' }, 'commit')
         })
         expect(await rows('select amount from box')).toEqual([{ amount: 2 }])

@@ -76,7 +76,7 @@ function fitted(
 ): UndoRecord | undefined {
   const [position, key] = [String(row['position']), String(row['row_key'])]
   const [before, after] = [row['image_before'], row['image_after']].map((image) =>
-    image === null ? null : literalsIn(String(image), recorded.length),
+    typeof image === 'string' ? literalsIn(image, recorded.length) : null,
   )
   const successors = successorsOf(recorded, current)
   const columns = recorded.flatMap((column, at) => {

@@ -15,7 +15,8 @@ import { mysqlEngine } from './mysql-engine.ts'
  * A MySQL or MariaDB database that commits each statement immediately, and can undo it later (AT). `enable` sets up
  * the database, and `resolve` completes a rollback that found a dirty write.
  *
- * The pool is one of `mysql2/promise`. Two statements of a session can run on different connections.
+ * The pool is one of `mysql2/promise`. Two statements of a session can run on different connections, until one
+ * uses a user variable, `GET_LOCK` or a sequence.
  * MySQL must be 8.0.29 or later. It shows triggers only to an account with the `TRIGGER` privilege, so AT needs that.
  *
  * A row's image takes twice its size, and must fit `max_allowed_packet`. Cascades, tables outside InnoDB and

@@ -128,8 +128,8 @@ export class MysqlTables {
     // In this order, `enable` cannot take the triggers for newer columns for outdated ones.
     const present = await run(`select trigger_name as name from ${triggers} ?`, [name])
     const all = await this.#columnRows(run, name)
-    const childBy = (rule: string): unknown =>
-      cascades.find((row) => Number(row[rule]) === 1)?.['name']
+    const childBy = (rule: string): string | undefined =>
+      cascades.filter((row) => Number(row[rule]) === 1).map((row) => String(row['name']))[0]
     return {
       name,
       columns: storedColumns(product, all),
@@ -147,7 +147,7 @@ export class MysqlTables {
           return `the primary key of ${name} has a generated column`
         const child = childBy(`on_${event}`)
         if (child === undefined) return undefined
-        return `each ${event} in ${name} cascades to ${String(child)}, and ${product} runs no trigger for that`
+        return `each ${event} in ${name} cascades to ${child}, and ${product} runs no trigger for that`
       },
     }
   }

@@ -1,12 +1,13 @@
 import { ownerSetting } from '../../local/postgres/local-transaction.ts'
+import { lockedState } from '../../local/postgres/postgres-check.ts'
 
 /** Errors of our functions in the database, by their SQLSTATE. */
-export const sqlStates = {
+export const sqlStates: Readonly<Record<'locked' | 'final', string>> = {
   /** Another transaction has changed the row, and has not ended. */
-  locked: 'LS001',
+  locked: lockedState,
   /** The statement cannot be undone. */
   final: 'LS002',
-} as const
+}
 
 /** The trigger that records changes. A table with it is ready for AT. */
 export const triggerName = 'lockstep_change'

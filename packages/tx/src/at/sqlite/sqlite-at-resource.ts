@@ -21,7 +21,7 @@ export function sqliteAtResource(
 ): AutocommitResource<SqliteSession> {
   return new AutocommitResource(
     transactionsOf<SqliteSession>(database),
-    sqliteEngine,
+    sqliteEngine(),
     sessionOf,
     options,
   )

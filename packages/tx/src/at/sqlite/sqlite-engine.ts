@@ -20,7 +20,22 @@ const tableNamed = "select name from pragma_table_list(?) where type = 'table' a
 const schemaVersion = '(select schema_version from pragma_schema_version)'
 
 /** Triggers and catalog of SQLite. */
-export const sqliteEngine: Engine = {
+export function sqliteEngine(): Engine {
+  let known = { version: '', keys: new Map<string, readonly ForeignKeyColumn[]>() }
+  return {
+    ...statements,
+    // This scans the whole schema, and each rollback of an insert needs it.
+    async foreignKeysTo(run, table) {
+      const version = await keysVersion(run)
+      if (version !== known.version) known = { version, keys: new Map() }
+      const keys = known.keys.get(table) ?? (await foreignKeysTo(run, table))
+      known.keys.set(table, keys)
+      return keys
+    },
+  }
+}
+
+const statements: Omit<Engine, 'foreignKeysTo'> = {
   schema: [
     'create table if not exists lockstep_writer (branch text not null)',
     `create table if not exists ${guardedTable} (own text not null)`,
@@ -51,7 +66,6 @@ export const sqliteEngine: Engine = {
   hasTable: async (run, name) => (await run(tableNamed, [name])).length > 0,
   tables,
   columns,
-  foreignKeysTo,
   fingerprint: () => schemaVersion,
   keysVersion,
   literals: (values) => values.map(({ value }) => literalOf(value)).join(" || ',' || "),
@@ -85,7 +99,13 @@ async function foreignKeysTo(run: Statement, table: string): Promise<readonly Fo
 }
 
 async function keysVersion(run: Statement): Promise<string> {
-  return String((await run(`select ${schemaVersion} as version`))[0]?.['version'])
+  return String(
+    (
+      await run(
+        `select ${schemaVersion} || '/' || foreign_keys as version from pragma_foreign_keys`,
+      )
+    )[0]?.['version'],
+  )
 }
 
 /** A view changes tables by its triggers, and a parent by the actions of foreign keys. */

@@ -11,7 +11,8 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { withQueryTimeout } from '../query-timeout.ts'
 import { matchingLiterals } from '../undecided/literal-matching.ts'
 import { bare, inBackticks } from '../undecided/tokens.ts'
-import { type Reader, UndecidedCheck } from '../undecided/undecided-check.ts'
+import type { Reader } from '../undecided/reader.ts'
+import { UndecidedCheck } from '../undecided/undecided-check.ts'
 import {
   type LogState,
   pendingChangeOf,

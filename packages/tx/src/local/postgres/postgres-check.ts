@@ -1,14 +1,11 @@
-import type { SqlDriver } from '@lockstep/drivers'
+import { postgresLiteral, type SqlDriver } from '@lockstep/drivers'
 import { sqlOf, withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
 import { isRowLocked } from '../lock-wait.ts'
 import { withQueryTimeout } from '../query-timeout.ts'
-import {
-  mayWriteOrLock,
-  type Reader,
-  refuseUndecided,
-  UndecidedCheck,
-} from '../undecided/undecided-check.ts'
+import type { Reader } from '../undecided/reader.ts'
+import { mayWriteOrLock, refuseUndecided, UndecidedCheck } from '../undecided/undecided-check.ts'
 import { type LogRunner, PostgresUndoLog } from './postgres-undo-log.ts'
 
 /** Runs a statement, in any form of `pg` without a callback, by `send`. */
@@ -26,8 +23,9 @@ const savepoints = {
   rollback: 'rollback to savepoint',
   release: 'release savepoint',
 }
-const abort =
-  "do 'begin raise exception ''a row has a global lock'' using errcode = ''LS001''; end'"
+
+/** The SQLSTATE for a row that another transaction has changed, and has not ended. */
+export const lockedState = 'LS001'
 
 /** The `UndecidedCheck` of the transaction in which `own` runs statements. */
 export function postgresCheck(driver: SqlDriver, own: LogRunner, reader: Reader): CheckedRun {
@@ -57,9 +55,21 @@ export function postgresCheck(driver: SqlDriver, own: LogRunner, reader: Reader)
         await refuseUndecided(log, reader, statement)
       return await send()
     } catch (error) {
-      // As after an error of the server, work that catches this one cannot commit the statement.
-      if (isRowLocked(error)) await own.query(abort).catch(() => undefined)
-      throw error
+      if (!isRowLocked(error)) throw error
+      const raised = await raiseLocked(own, messageOf(error))
+      throw reader.at === undefined ? raised : error
     }
   }
+}
+
+/** Fails as a trigger does, so that work which catches the error cannot commit the statement. Returns that error. */
+async function raiseLocked(own: LogRunner, text: string): Promise<unknown> {
+  const body = `begin raise exception using errcode = '${lockedState}', message = ${postgresLiteral(text)}; end`
+  const raised: unknown = await own
+    .query(`do ${postgresLiteral(body)}`)
+    .catch((error: unknown) => error)
+  // The statement itself may have aborted the transaction.
+  return Reflect.get(Object(raised), 'code') === lockedState
+    ? raised
+    : Object.assign(new Error(text), { code: lockedState })
 }

@@ -127,7 +127,8 @@ export class PostgresUndoLog implements UndoLog {
 
   async hasRow(test: RowTest, statement: SentStatement): Promise<boolean> {
     const { where, values } = boundCondition(test, statement)
-    const sql = `select 1 from ${test.shape.name} as ${test.alias} where ${where} limit 1`
+    const sql = `select 1 from ${test.shape.name} as ${test.alias} where ${where}
+      union all select 1 where row_security_active(${postgresLiteral(test.shape.name)}) limit 1`
     return (await this.#attempt(sql, values))?.length !== 0
   }
 

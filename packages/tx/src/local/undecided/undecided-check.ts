@@ -14,19 +14,12 @@
 import { sqlFailureOf } from '@lockstep/drivers'
 import type { Milliseconds } from '@lockstep/process'
 import { TxError } from '../../core/tx-error.ts'
-import { type AtOptions, isRowLocked, whenUnlocked } from '../lock-wait.ts'
+import { isRowLocked, whenUnlocked } from '../lock-wait.ts'
 import type { Dependency, Plan } from './plan.ts'
 import { cachedExists, cachedPlanOf } from './plan-cache.ts'
+import type { Reader } from './reader.ts'
 import type { ChangeLog, LogState, SentStatement, UndoLog } from './undo-log.ts'
 import { type Conflict, rowLocked, Watch } from './watch.ts'
-
-/** Whose statements are checked. */
-export interface Reader {
-  /** The ID of its branch. */
-  readonly id: string | undefined
-  /** Set for an AT branch, which repeats a statement after `row-locked`, and holds no lock meanwhile. */
-  readonly at?: AtOptions | undefined
-}
 
 /** The local transaction in which they run. */
 export interface CheckedTransaction {
@@ -55,12 +48,6 @@ export function mayWriteOrLock(sql: string): boolean {
   )
 }
 
-/** Another mode may use the rows that an AT branch of its own global transaction has changed. */
-export function isOwnBranch({ id, at }: Reader, branch: string): boolean {
-  if (at !== undefined || id?.includes('/') !== true) return branch === id
-  return branch.startsWith(id.replace(/[^/]*$/, ''))
-}
-
 /**
  * The whole check for a database that runs one transaction at a time. Nothing can end while a statement waits.
  *
@@ -75,9 +62,9 @@ export async function refuseUndecided(
   const duplicates = plan?.duplicates.filter(({ isLocked }) => isLocked) ?? []
   const all = [...(plan?.dependencies ?? []), ...duplicates]
   if (all.length === 0) return
-  const watch = new Watch(log, statement, all, (branch) => isOwnBranch(reader, branch))
+  const watch = new Watch(log, statement, all, reader)
   const [conflict] = await watch.conflictsIn(await watch.state(), [])
-  if (conflict !== undefined) throw rowLocked(conflict)
+  if (conflict !== undefined) throw rowLocked(conflict, reader)
 }
 
 /** The statement may have seen a change that was rolled back since. */
@@ -210,7 +197,7 @@ export class UndecidedCheck {
     const { at } = this.#reader
     if (at === undefined) return watch.outlast(conflicts, {})
     const locked = conflicts.find(({ isLocked }) => isLocked)
-    if (locked !== undefined) throw rowLocked(locked)
+    if (locked !== undefined) throw rowLocked(locked, this.#reader)
     // The holder may need this connection, so AT gives it up now and then.
     return watch.outlast(conflicts, {
       ...at,
@@ -241,7 +228,7 @@ export class UndecidedCheck {
     dependencies: readonly Dependency[],
     log: UndoLog = this.#transaction.log,
   ): Watch {
-    return new Watch(log, statement, dependencies, (branch) => isOwnBranch(this.#reader, branch))
+    return new Watch(log, statement, dependencies, this.#reader)
   }
 }
 

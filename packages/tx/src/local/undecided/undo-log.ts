@@ -98,7 +98,7 @@ export interface UndoLog extends ChangeLog {
   exists(): Promise<boolean>
   /** Whether these ended branches, which had changed the table, are known to have committed. */
   haveCommitted(table: Shape, branches: readonly string[]): Promise<boolean>
-  /** Whether a row of the table passes. Only for a server that does not lock the row of a duplicate key. */
+  /** Whether a row of the table may pass. Only for a server that does not lock the row of a duplicate key. */
   hasRow?(test: RowTest, statement: SentStatement): Promise<boolean>
 }
 

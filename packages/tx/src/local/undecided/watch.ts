@@ -1,6 +1,7 @@
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, isRowLocked, whenUnlocked } from '../lock-wait.ts'
 import type { Dependency } from './plan.ts'
+import { isOwnBranch, type Reader } from './reader.ts'
 import type { ChangeLog, LogState, PendingChange, SentStatement, UndoLog } from './undo-log.ts'
 
 /** An undecided change of a row on which a statement depends. */
@@ -9,9 +10,10 @@ export interface Conflict extends PendingChange {
   readonly isLocked: boolean
 }
 
-export function rowLocked({ branch, key, relation }: PendingChange): TxError {
-  const text = `${branch} has changed the row ${key} of ${relation}, and has the global lock`
-  return new TxError('row-locked', text)
+/** The error that a trigger would give this reader. */
+export function rowLocked({ branch, key, relation }: PendingChange, { at }: Reader): TxError {
+  const has = at === undefined ? 'has the global lock of' : 'has changed'
+  return new TxError('row-locked', `${branch} ${has} the row ${key} of ${relation}`)
 }
 
 /** Follows the undo log for one statement. */
@@ -19,7 +21,7 @@ export class Watch<Log extends ChangeLog = UndoLog> {
   readonly #log: Log
   readonly #statement: SentStatement
   readonly #dependencies: readonly Dependency[]
-  readonly #isOwn: (branch: string) => boolean
+  readonly #reader: Reader
   /** Whether each change that was tested is a conflict. */
   readonly #verdicts = new Map<string, boolean>()
   #since: string | undefined
@@ -28,12 +30,12 @@ export class Watch<Log extends ChangeLog = UndoLog> {
     log: Log,
     statement: SentStatement,
     dependencies: readonly Dependency[],
-    isOwn: (branch: string) => boolean,
+    reader: Reader,
   ) {
     this.#log = log
     this.#statement = statement
     this.#dependencies = dependencies
-    this.#isOwn = isOwn
+    this.#reader = reader
   }
 
   async state(): Promise<LogState> {
@@ -52,7 +54,7 @@ export class Watch<Log extends ChangeLog = UndoLog> {
   ): Promise<readonly Conflict[]> {
     const idOf = ({ table, position }: PendingChange): string => `${table}/${position}`
     const fresh = changes.filter(
-      (one) => !this.#isOwn(one.branch) && !this.#verdicts.has(idOf(one)),
+      (one) => !isOwnBranch(this.#reader, one.branch) && !this.#verdicts.has(idOf(one)),
     )
     for (const one of fresh) this.#verdicts.set(idOf(one), false)
     for (const [at, dependency] of this.#dependencies.entries()) {
@@ -75,7 +77,7 @@ export class Watch<Log extends ChangeLog = UndoLog> {
       const state = await this.state()
       const open = new Set(state.changes.map(({ branch }) => branch))
       const left = conflicts.find(({ branch }) => open.has(branch))
-      if (left !== undefined) throw rowLocked(left)
+      if (left !== undefined) throw rowLocked(left, this.#reader)
       return state
     }
     return whenUnlocked({ run, isLocked: isRowLocked }, options)
