@@ -60,11 +60,13 @@ export function sourcesOf(
 }
 
 function nestedIn(tokens: Tokens, context: Context): readonly Source[] {
-  return tokens.flatMap((token) =>
-    isSubquery(token)
-      ? sourcesOf(token.children, { ...context, within: [...context.within, token] })
-      : nestedIn(token.children, context),
-  )
+  return tokens
+    .filter(({ type }) => type === 'group')
+    .flatMap((token) =>
+      isSubquery(token)
+        ? sourcesOf(token.children, { ...context, within: [...context.within, token] })
+        : nestedIn(token.children, context),
+    )
 }
 
 /** The first clause of each kind, by its first word. All that follows `ON CONFLICT` belongs to it. */

@@ -4,7 +4,7 @@ import { asciiLowercase } from '../ascii-lowercase.ts'
 
 export interface Token {
   readonly type: 'name' | 'literal' | 'parameter' | 'symbol' | 'group'
-  /** Its source. A name has one part for each qualifier, and a group has none. */
+  /** Its source. A name has one part for each qualifier. */
   readonly parts: readonly string[]
   /** An unquoted, unqualified name in lower case, or a symbol. Otherwise empty. */
   readonly word: string
@@ -18,6 +18,7 @@ export type Tokens = readonly Token[]
 
 /** Deeper parentheses stay symbols, which bounds every recursion. */
 const depthMax = 64
+const none: Tokens = []
 
 const quoted = (quote: string): string => `(?:${quote}[^${quote}]*${quote})+`
 const escaping = (quote: string): string =>
@@ -61,26 +62,37 @@ export function tokensOf(sql: string, dialect: SqlDialect, values: unknown): Tok
   const top: Token[] = []
   const open = [top]
   let [depth, parameters, isAfterSpace] = [0, 0, false]
+  const tokenOf = (type: Token['type'], text: string, word = '', children = none): Token => ({
+    type,
+    parts: [text],
+    word,
+    isAfterSpace,
+    children,
+  })
   for (const { 0: text, groups = {} } of sql.matchAll(patterns[dialect])) {
     const list = open.at(-1) ?? top
-    const plain = { parts: [text], word: '', isAfterSpace, children: [] }
-    isAfterSpace = groups['space'] !== undefined
-    if (isAfterSpace) continue
-    if (groups['literal'] !== undefined) list.push({ ...plain, type: 'literal' })
+    if (groups['literal'] !== undefined) list.push(tokenOf('literal', text))
     else if (groups['name'] !== undefined)
-      pushName(list, { ...plain, type: 'name', word: isQuoted(text) ? '' : asciiLowercase(text) })
+      pushName(list, tokenOf('name', text, isQuoted(text) ? '' : asciiLowercase(text)))
     else if (groups['parameter'] !== undefined) {
       const number = /\d/.test(text) ? Number(text.slice(1)) - 1 : parameters++
-      const name: unknown = text === '??' ? [values].flat()[number] : undefined
+      const name: unknown =
+        text === '??' ? (Array.isArray(values) ? values[number] : values) : undefined
       if (typeof name === 'string')
-        pushName(list, { ...plain, type: 'name', parts: name.split('.').map(inBackticks) })
-      else list.push({ ...plain, type: 'parameter', key: text[0] === ':' ? text.slice(1) : number })
+        pushName(list, { ...tokenOf('name', text), parts: name.split('.').map(inBackticks) })
+      else
+        list.push(
+          Object.assign(tokenOf('parameter', text), {
+            key: text[0] === ':' ? text.slice(1) : number,
+          }),
+        )
     } else if (text === '(' && depth++ < depthMax) {
       const children: Token[] = []
-      list.push({ ...plain, type: 'group', parts: [], children })
+      list.push(tokenOf('group', text, '', children))
       open.push(children)
     } else if (text === ')' && --depth < depthMax) open.pop()
-    else list.push({ ...plain, type: 'symbol', word: text })
+    else if (groups['space'] === undefined) list.push(tokenOf('symbol', text, text))
+    isAfterSpace = groups['space'] !== undefined
   }
   return top
 }
