@@ -21,7 +21,8 @@ export function connectionStateHolds(database: LivingDatabase): void {
     await end('commit')
     return value
   }
-  const buyers = [1, 2, 3, 4, 5, 6]
+  // More than the pool has connections.
+  const buyers = Array.from({ length: 10 }, (_, at) => at + 1)
 
   describe('the state of a connection', () => {
     beforeAll(async () => {
@@ -52,6 +53,7 @@ export function connectionStateHolds(database: LivingDatabase): void {
           commit(
             `select get_lock('b${buyer}', 0)`,
             `select @buyer := ${buyer}`,
+            'insert into purchase (buyer) values (@buyer)',
             `select @buyer as buyer, release_lock('b${buyer}') as held`,
           )
         expect(await Promise.all(buyers.map(use))).toEqual(

@@ -58,7 +58,9 @@ export class AutocommitResource<Session> implements Resource<Session> {
     this.#markers = new Markers(database, 'lockstep_branch')
     this.#catalog = new Catalog(
       engine,
-      (work) => this.#withFixedSettings(work),
+      // Branches that keep their connections may have taken the whole pool.
+      (work) =>
+        this.#markers.urgentTransaction((run) => engine.withFixedSettings(run, () => work(run))),
       options.clock ?? systemClock,
     )
   }

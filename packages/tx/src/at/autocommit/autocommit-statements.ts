@@ -15,7 +15,7 @@ import { KeptConnection } from '../../local/kept-connection.ts'
 import { maskSql } from '../../local/masked-sql.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import type { Catalog } from './catalog.ts'
-import { NotEnabled, type Reach, reachOf } from './changed-tables.ts'
+import { NotEnabledError, type Reach, reachOf } from './changed-tables.ts'
 import { type Engine, type Execute, quoted } from './engine.ts'
 import { type LockingRead, lockingReadIn } from './locking-read.ts'
 import { typedRefusal } from './triggers.ts'
@@ -36,7 +36,7 @@ const migrationPollMs: Milliseconds = 50
 const deleting = /\b(?:delete|replace)\b(?!\s*\()/i
 
 /** The schema is not the one by which the statement was checked. */
-class OutdatedCatalog extends TxError {
+class OutdatedCatalogError extends TxError {
   constructor() {
     super('cannot-undo', 'a migration keeps changing the tables of this statement')
   }
@@ -123,7 +123,8 @@ export class AutocommitStatements<Session> {
         return await run(attempt === 1)
       } catch (error) {
         const mayPass =
-          error instanceof OutdatedCatalog || (error instanceof NotEnabled && error.isMigrating)
+          error instanceof OutdatedCatalogError ||
+          (error instanceof NotEnabledError && error.isMigrating)
         if (!mayPass || (attempt >= attemptsMin && systemClock.elapsed() >= until)) throw error
         if (attempt >= attemptsMin) await systemClock.sleep(migrationPollMs)
         this.#guard.throwIfOver()
@@ -155,7 +156,7 @@ export class AutocommitStatements<Session> {
           this.#guard.throwIfOver()
           const recording = { branch: id, insertId: this.#insertId }
           const result = await engine.recording(run, recording, () => work(session))
-          if (reach.unknown !== undefined) throw new NotEnabled(reach.unknown)
+          if (reach.unknown !== undefined) throw new NotEnabledError(reach.unknown)
           const latest = [id, this.#recorded.position]
           const [summary = {}] = await run(summaryOf(engine, reach), [...latest, ...latest])
           const isOutdated =
@@ -163,10 +164,10 @@ export class AutocommitStatements<Session> {
               (one, at) => one.fingerprint !== String(summary[`fingerprint${at}`]),
             ) ||
             (checksKeys && (await engine.keysVersion(run)) !== reach.outline.keysVersion)
-          if (isOutdated) throw new OutdatedCatalog()
+          if (isOutdated) throw new OutdatedCatalogError()
           const partial = reach.tables.find(({ unrecorded }) => unrecorded?.length !== 0)
           if (partial !== undefined && Number(summary['deleted']) > 0)
-            throw new NotEnabled(partial.name, partial)
+            throw new NotEnabledError(partial.name, partial)
           await this.#admit(run, summary)
           this.#insertId = BigInt(String(summary['insert_id']))
           return result

@@ -41,7 +41,7 @@ export async function reachOf(
   }
   for (const table of reach.tables) {
     const { name, isGuarded } = table
-    if (!isRecorded(table, statement, reach)) throw new NotEnabled(name, table)
+    if (!isRecorded(table, statement, reach)) throw new NotEnabledError(name, table)
     if (!isGuarded)
       context.warnOnce(
         `XA, TCC and sagas ignore the global locks of AT on ${name}. Call enable() again`,
@@ -51,7 +51,7 @@ export async function reachOf(
 }
 
 /** The refusal of a change that no trigger would record in full. */
-export class NotEnabled extends TxError {
+export class NotEnabledError extends TxError {
   /** Whether the table has outdated triggers, which a migration may be about to replace. */
   readonly isMigrating: boolean
 

@@ -70,7 +70,7 @@ const statements: Omit<Engine, 'foreignKeysTo'> = {
   keysVersion,
   literals: (values) => values.map(({ value }) => literalOf(value)).join(" || ',' || "),
   text,
-  triggerBody: (statements) => `when exists ${branch} begin ${statements.join('; ')}; end`,
+  triggerBody: (body) => `when exists ${branch} begin ${body.join('; ')}; end`,
   guardBody: (table, keys) => lockCheckingBody(table, keys, text),
   failIf: (condition, reason) => `select raise(abort, ${text(reason)}) where ${condition}`,
   recording: async (run, { branch: id, insertId }, work) => {

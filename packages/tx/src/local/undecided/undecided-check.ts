@@ -68,7 +68,7 @@ export async function refuseUndecided(
 }
 
 /** The statement may have seen a change that was rolled back since. */
-class Undone extends TxError {
+class UndoneError extends TxError {
   constructor() {
     super(
       'row-locked',
@@ -146,7 +146,7 @@ export class UndecidedCheck {
     }
     const run = (): Promise<Result> => this.#runWatched(plan, watch, send)
     if (isAt || plan.kind === 'script') return await run()
-    const isLocked = (error: unknown): boolean => error instanceof Undone
+    const isLocked = (error: unknown): boolean => error instanceof UndoneError
     if (plan.changes.length === 0) return await whenUnlocked({ run, isLocked }, {})
     await transaction.savepoint('set')
     const undo = async (): Promise<void> => void (await transaction.savepoint('rollback'))
@@ -164,7 +164,7 @@ export class UndecidedCheck {
     const result = await send()
     const after = await watch.state()
     const known = new Set([...before.traces, ...before.pendingTraces])
-    if (after.traces.some((trace) => !known.has(trace))) throw new Undone()
+    if (after.traces.some((trace) => !known.has(trace))) throw new UndoneError()
     const changed = this.#transaction.log.isOutside ? [...this.#changed] : plan.changes
     await this.#awaitCommits(watch, [...conflicts, ...(await watch.conflictsIn(after, changed))])
     return result
@@ -190,7 +190,7 @@ export class UndecidedCheck {
   async #awaitCommits(watch: Watch, conflicts: readonly Conflict[]): Promise<void> {
     if (conflicts.length === 0) return
     await this.#outlast(watch, conflicts)
-    if (!(await watch.haveCommitted(conflicts))) throw new Undone()
+    if (!(await watch.haveCommitted(conflicts))) throw new UndoneError()
   }
 
   #outlast(watch: Watch, conflicts: readonly Conflict[]): Promise<LogState> {
@@ -216,7 +216,7 @@ export class UndecidedCheck {
       const [test] =
         traces.length > 0 && plan.insertedRows === 1 ? (duplicates[0]?.tests ?? []) : []
       if (test === undefined || this.#changed.has(test.shape.name)) return
-      if ((await log.hasRow?.(test, statement)) === false) throw new Undone()
+      if ((await log.hasRow?.(test, statement)) === false) throw new UndoneError()
     } catch (failure) {
       // If the log cannot be read, the statement's own error says more.
       if (isRowLocked(failure)) throw failure
