@@ -52,7 +52,7 @@ export interface Paths {
   readonly routines: readonly Routine[]
 }
 
-export interface CrossDatabasePaths {
+interface CrossDatabasePaths {
   /** Those whose definitions show it. */
   readonly visible: Paths
   /** Also those that lead to a definition which the user may not read. */
@@ -81,7 +81,7 @@ export interface Outline {
 }
 
 /** What a branch's statement finds on its connection. */
-export interface Recording {
+interface Recording {
   readonly branch: string
   /** The key that the branch has generated last. */
   readonly insertId: bigint

@@ -24,7 +24,7 @@ export interface Mention {
 }
 
 /** The column that a token names in a filter of `source`. */
-export function mentionOf(
+function mentionOf(
   { type, parts }: Token,
   { scopes }: Source,
   shapes: Shapes,

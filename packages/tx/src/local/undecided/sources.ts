@@ -19,7 +19,7 @@ export interface Source {
 }
 
 /** The values that a statement gives to columns. */
-export interface WrittenRows {
+interface WrittenRows {
   /** `undefined` for all, in the table's order. */
   readonly columns: readonly (string | undefined)[] | undefined
   /** A value that is missing here is unknown. */
