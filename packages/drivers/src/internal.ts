@@ -12,7 +12,7 @@ export {
 } from './server-risks.ts'
 export { checkSqlServer, DurableSql } from './sql/durable-sql.ts'
 export { isPermissionDenied } from './sql/failures.ts'
-export { isAutocommitted } from './sql/mysql-formats.ts'
+export { hexLiteral, isAutocommitted } from './sql/mysql-formats.ts'
 export { notePrepared } from './sql/mysql-prepared.ts'
 export { decimalTypeOf, exactTypeOf, isNumeral, numeralOf } from './sql/parameters/numerals.ts'
 export { backendOf, handshakeIdOf, hasPooler, isProxied, sharesBackends } from './sql/pooler.ts'

@@ -2,6 +2,7 @@
 import { type MysqlPool, type PostgresPool, sqlDriver } from '@lockstep/drivers'
 import type { SqlConfiguration } from '@lockstep/framework/sql-session'
 import { InvalidOptionError } from '@lockstep/process/async'
+import { warn } from '@lockstep/process/internal'
 import {
   type DecisionLog,
   mysqlAtResource,
@@ -13,6 +14,7 @@ import {
   PostgresResource,
   type Resource,
 } from '@lockstep/tx'
+import { enableUnlistedOnDemand } from '@lockstep/tx/internal'
 import { type Following, mysqlOrmPool, postgresOrmPool } from '@lockstep/tx/orm'
 import type { ServiceDatabase } from './options.ts'
 
@@ -22,12 +24,20 @@ export const databaseResource = 'db'
 type Postgres = PostgresPool<PostgresConnection>
 type Mysql = MysqlPool<MysqlConnection> & { readonly pool: MysqlPool }
 
+/** The tables that AT may change, as SQL names them. */
+export interface AtTables {
+  readonly listed: readonly string[]
+  /** Those of the starter. */
+  readonly own: readonly string[]
+}
+
 /** The parts that Lockstep builds on one database. */
 export interface Dialect {
   xa(): Resource
-  at(): Resource
+  at(tables?: AtTables): Resource & Pick<PostgresAtResource, 'resolve'>
   /** Resolves with the reasons for which AT will refuse some changes. */
-  enableAt(tables: readonly string[]): Promise<readonly string[]>
+  enableAt(tables: AtTables): Promise<readonly string[]>
+  disableAt(tables: readonly string[]): Promise<void>
   /** The pool whose statements follow the current transaction. */
   ormPool(): SqlConfiguration['dataSource'] & Following
   /** @throws {InvalidOptionError} if the database can hold none. */
@@ -46,7 +56,9 @@ function postgres(pool: Postgres): Dialect {
   return {
     xa: () => new PostgresResource(pool),
     at: () => new PostgresAtResource(pool),
-    enableAt: (tables) => PostgresAtResource.enable(pool, tables).then(() => []),
+    enableAt: ({ listed, own }) =>
+      PostgresAtResource.enable(pool, [...listed, ...own]).then(() => []),
+    disableAt: (tables) => PostgresAtResource.disable(pool, tables),
     ormPool: () => postgresOrmPool(pool, databaseResource),
     decisionLog: () => ({
       create: () => PostgresLog.create(pool),
@@ -58,8 +70,16 @@ function postgres(pool: Postgres): Dialect {
 function mysql(pool: Mysql): Dialect {
   return {
     xa: () => new MysqlResource(pool),
-    at: () => mysqlAtResource(pool),
-    enableAt: () => mysqlAtResource(pool).enable(),
+    at({ listed, own } = { listed: [], own: [] }) {
+      const resource = mysqlAtResource(pool)
+      if (listed.length > 0) enableUnlistedOnDemand(resource, [...listed.map(bareName), ...own])
+      return resource
+    },
+    async enableAt({ listed, own }) {
+      if (listed.length === 0) return await mysqlAtResource(pool).enable()
+      return await mysqlAtResource(pool).enable([...(await existingOf(pool, listed)), ...own])
+    },
+    disableAt: (tables) => mysqlAtResource(pool).disable(tables.map(bareName)),
     ormPool: () => mysqlOrmPool(pool, databaseResource),
     decisionLog() {
       throw new InvalidOptionError(
@@ -67,4 +87,22 @@ function mysql(pool: Mysql): Dialect {
       )
     },
   }
+}
+
+/** A table's name without its database and its quotes. */
+function bareName(name: string): string {
+  const [bare = name, , quoted] = /([`"])([^`"]+)\1$|[^.]+$/.exec(name) ?? []
+  return quoted ?? bare
+}
+
+/** 0.3.0 started with a list that named a missing table or a view, so that only causes a warning. */
+async function existingOf(pool: Mysql, listed: readonly string[]): Promise<readonly string[]> {
+  const sql = `select 1 from information_schema.tables
+    where table_schema = database() and table_name = ? and table_type <> 'VIEW'`
+  const existing: string[] = []
+  for (const name of listed.map(bareName)) {
+    if ((await sqlDriver(pool).query(sql, [name])).rows.length > 0) existing.push(name)
+    else warn(`AT is not enabled for ${name}, because the database has no such table`)
+  }
+  return existing
 }

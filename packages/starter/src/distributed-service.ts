@@ -43,7 +43,7 @@ import { RemoteServices } from './remote-services.ts'
 import { serviceAspect } from './service-aspect.ts'
 import { ServiceTemplate } from './service-template.ts'
 import { ServiceTransactions } from './service-transactions.ts'
-import { createTables, hasTccFences } from './tables.ts'
+import { atTablesOf, createTables, hasTccFences } from './tables.ts'
 
 /** Stands for the tables, which must exist before anything uses the database. */
 const Tables = new Token<object>('LockstepTables')
@@ -181,7 +181,7 @@ function resourcesOf(
   const dialect = dialectOf(database)
   const byMode: Readonly<Record<Mode, () => Resource>> = {
     xa: () => dialect.xa(),
-    at: () => dialect.at(),
+    at: () => dialect.at(atTablesOf(options)),
     tcc: () => actions.tcc(fences),
     saga: () => actions.saga(fences),
   }

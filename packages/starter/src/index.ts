@@ -5,6 +5,7 @@ export { distributedService } from './distributed-service.ts'
 export { type IdempotencyAttributes, idempotent } from './idempotency.ts'
 export { Messages } from './messages.ts'
 export { type LockAttributes, locked } from './method-locks.ts'
+export { disableAt, resolveDirtyWrite } from './operating.ts'
 export type {
   CoordinatorSettings,
   DistributedServiceOptions,

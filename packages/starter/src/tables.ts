@@ -5,7 +5,7 @@ import { checkOptions } from '@lockstep/process/async'
 import { warn } from '@lockstep/process/internal'
 import { Outbox, SqlFences } from '@lockstep/tx'
 import { hasActions } from './actions.ts'
-import { dialectOf } from './dialects.ts'
+import { type AtTables, dialectOf } from './dialects.ts'
 import { createKeyTable, keyTable } from './key-table.ts'
 import { defaultModes, type TableOptions, tableRules } from './options.ts'
 
@@ -39,13 +39,15 @@ export async function createTables(options: TableOptions): Promise<void> {
   if (coordinator !== undefined && coordinator.log === undefined)
     await dialect.decisionLog().create()
   if (!modes.includes('at')) return
-  const names: readonly string[] = Array.isArray(tables) ? tables : Object.keys(tables)
-  for (const refusal of await dialect.enableAt([
-    ...names,
-    'lock_fences',
-    ...(idempotency ? [keyTable] : []),
-  ]))
+  for (const refusal of await dialect.enableAt(atTablesOf(options)))
     warn(`AT will refuse some changes: ${refusal}`)
+}
+
+export function atTablesOf({ tables = [], idempotency }: TableOptions): AtTables {
+  return {
+    listed: Array.isArray(tables) ? tables : Object.keys(tables),
+    own: ['lock_fences', ...(idempotency ? [keyTable] : [])],
+  }
 }
 
 /** Whether the service has `lockstep_fence`. In AT mode, messages wait there for the decision. */

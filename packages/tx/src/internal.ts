@@ -1,4 +1,5 @@
 /** Exports for Lockstep's own packages. They may change in any release. */
+export { enableUnlistedOnDemand } from './at/autocommit/unlisted-tables.ts'
 export { asGiven } from './core/as-given.ts'
 export { asciiJson } from './core/stored-value.ts'
 export { isRowLocked, whenUnlocked } from './local/lock-wait.ts'

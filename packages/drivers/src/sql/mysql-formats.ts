@@ -94,6 +94,7 @@ export function safeValue(value: string): string | { toSqlString(): string } {
   return /[^ -~]|['"\\]/.test(value) ? { toSqlString: () => hexLiteral(value) } : value
 }
 
+/** A literal that neither the `sql_mode` nor the connection's character set changes. */
 export function hexLiteral(value: string): string {
   const bytes = new platform.TextEncoder().encode(value)
   const digits = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')

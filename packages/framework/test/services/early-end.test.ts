@@ -165,7 +165,7 @@ test('in SQLite, a write after a commit statement rolls back', async () => {
 
 test.skipIf(!hasServer('postgres'))(
   'in PostgreSQL, a write after a commit statement rolls back',
-  async ({ onTestFinished }) => {
+  async () => {
     const server = await startServer('postgres')
     const pool = new pg.Pool({ connectionString: server.url }).on('error', () => undefined)
     onTestFinished(() => pool.end().then(() => server.stop()))

@@ -49,11 +49,7 @@ export async function newDatabase(server: RunningServer): Promise<string> {
   return server.url.replace(/\w+$/, name)
 }
 
-export async function twoServices(
-  server: RunningServer,
-  locks: Locks = memoryLocks(),
-  options = {},
-) {
+export async function twoServices(server: RunningServer, locks: Locks = memoryLocks(), more = {}) {
   /** The methods that have run. */
   const calls: string[] = []
   const hooks = {
@@ -102,7 +98,7 @@ export async function twoServices(
   }
   const events: ObservedEvent[] = []
   const observer = { onEvent: (event: ObservedEvent) => void events.push(event) }
-  const common = { modes, tables, observer, ...options }
+  const common = { modes, tables, observer, ...more }
   const stockUrl = await newDatabase(server)
   const startStock = (own: { locks?: Locks } = {}) => {
     const database = poolAt(stockUrl)

@@ -11,7 +11,7 @@ export interface Step {
 }
 
 /** `guarded` is the local transaction of a service that takes part in AT. */
-export const modes = ['local', 'guarded', 'xa', 'at', 'tcc', 'saga'] as const
+const modes = ['local', 'guarded', 'xa', 'at', 'tcc', 'saga'] as const
 
 export interface Method {
   readonly mode: (typeof modes)[number]

@@ -26,6 +26,7 @@ import { createLayouts, hasLayouts, storeLayout } from './layouts.ts'
 import { LiteralUndo } from './literal-undo.ts'
 import { dropTriggers, installTriggers, isRecorded } from './triggers.ts'
 import { undoRecordsOf } from './undo-records.ts'
+import { notEnabledHandlers } from './unlisted-tables.ts'
 
 /** The tables of AT itself, which can have no triggers. */
 const ownTable = /^lockstep_(?:change|branch|layout|writer|guarded)$/i
@@ -129,6 +130,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
       engine: this.#engine,
       markers: this.#markers,
       catalog: this.#catalog,
+      onNotEnabled: notEnabledHandlers.get(this),
       warnOnce: (text) => this.#warnOnce(text),
     })
     return {

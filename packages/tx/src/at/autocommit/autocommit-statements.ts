@@ -19,12 +19,14 @@ import { NotEnabledError, type Reach, reachOf } from './changed-tables.ts'
 import { type Engine, type Execute, quoted } from './engine.ts'
 import { type LockingRead, lockingReadIn } from './locking-read.ts'
 import { typedRefusal } from './triggers.ts'
+import type { OnNotEnabled } from './unlisted-tables.ts'
 
 interface StatementsOptions<Session> extends BranchOptions, AtOptions {
   readonly database: SqlDatabase<Session>
   readonly engine: Engine
   readonly markers: Markers
   readonly catalog: Catalog
+  readonly onNotEnabled: OnNotEnabled | undefined
   readonly warnOnce: (text: string) => void
 }
 
@@ -116,12 +118,14 @@ export class AutocommitStatements<Session> {
 
   /** Repeats a statement with a fresh catalog. It waits for the `enable` after a migration as for a lock. */
   async #duringMigrations<Result>(run: (isFirst: boolean) => Promise<Result>): Promise<Result> {
-    const { catalog, lockWaitMs = defaultLockWaitMs } = this.#options
+    const { catalog, onNotEnabled, lockWaitMs = defaultLockWaitMs } = this.#options
     const until = systemClock.elapsed() + lockWaitMs
     for (let attempt = 1; ; attempt++) {
       try {
         return await run(attempt === 1)
       } catch (error) {
+        const table = error instanceof NotEnabledError ? error.table : undefined
+        if (table !== undefined && (await onNotEnabled?.(table)) === true) continue
         const mayPass =
           error instanceof OutdatedCatalogError ||
           (error instanceof NotEnabledError && error.isMigrating)

@@ -54,10 +54,13 @@ export async function reachOf(
 export class NotEnabledError extends TxError {
   /** Whether the table has outdated triggers, which a migration may be about to replace. */
   readonly isMigrating: boolean
+  /** Missing if the catalog has no such table. */
+  readonly table: string | undefined
 
   constructor(name: string, table?: KnownTable) {
     const text = `the table ${name} is new or has changed, is not enabled for AT, or this account cannot see its triggers. Call enable(), with this table if you list them`
     super('cannot-undo', text)
+    this.table = table?.name
     this.isMigrating = table?.triggers.some((one) => /^lockstep_(?!guard_)/.test(one)) === true
   }
 }

@@ -1,7 +1,7 @@
 import type { SqlDriver } from '@lockstep/drivers'
+import { hexLiteral } from '@lockstep/drivers/internal'
 import { quotes } from '../../local/masked-sql.ts'
 import { writeRecordingBody } from '../../local/mysql/global-locks.ts'
-import { hexLiteral } from '../../local/mysql/mysql-undo-log.ts'
 import { leaveTraces } from '../../local/mysql/rollback-traces.ts'
 import type { Statement } from '../../local/port.ts'
 import type { Engine, Outline } from '../autocommit/engine.ts'

@@ -50,8 +50,8 @@ export function guardedSession<Connection extends MysqlConnection>(
   }: Pick<LocalUse, 'heard'> & { readonly earlyEndCheck?: EarlyEndCheck | undefined } = {},
 ): MysqlSession<Connection> {
   const answering = answeringIsFirst()
-  return mysqlSession<Connection>((method, given, values) => {
-    const sql = answering(sqlOf([given]), given)
+  return mysqlSession<Connection>((method, asked, values) => {
+    const sql = answering(sqlOf([asked]), asked)
     onStatement?.(sqlOf([sql]))
     return guard.run(async () => {
       await earlyEndCheck?.beforeStatement(sqlOf([sql]))

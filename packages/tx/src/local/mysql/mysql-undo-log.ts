@@ -5,9 +5,13 @@ import {
   type SqlRunner,
   type TextRow,
 } from '@lockstep/drivers'
-import { isPermissionDenied, notePrepared, withReserve } from '@lockstep/drivers/internal'
+import {
+  hexLiteral,
+  isPermissionDenied,
+  notePrepared,
+  withReserve,
+} from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { withQueryTimeout } from '../query-timeout.ts'
 import { matchingLiterals } from '../undecided/literal-matching.ts'
 import { bare, inBackticks } from '../undecided/tokens.ts'
@@ -41,11 +45,6 @@ type Client = Record<
 interface MysqlShape extends Shape {
   /** Another mode's account needs no right on the markers. */
   readonly seesMarkers?: boolean
-}
-
-/** A literal that neither the `sql_mode` nor the connection's character set changes. */
-export function hexLiteral(text: string): string {
-  return `_utf8mb4 x'${bytesToHex(utf8ToBytes(text))}'`
 }
 
 /** The check for the transaction on a connection. */
@@ -217,7 +216,8 @@ function columnOf({ name, type, collated, charset, fallback, computed }: TextRow
   return {
     name: String(name),
     isStored,
-    isComparable: isStored && type !== 'json',
+    // An image has the name of an enum's value, but a condition may have its number.
+    isComparable: isStored && type !== 'json' && type !== 'enum' && type !== 'set',
     isFresh: isStored && /^NULL$|uuid|nextval/.test(fallback ?? 'NULL'),
     typed(literal) {
       if (castTypes.has(type)) return `cast(${literal} as ${castTypes.get(type)})`

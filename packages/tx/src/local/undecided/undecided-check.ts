@@ -43,8 +43,10 @@ const writingOrLocking = /\b(?:insert|replace|update|delete|merge|share)\b/i
 /** A quick test that most plain reads fail. */
 export function mayWriteOrLock(sql: string): boolean {
   const [, word = ''] = firstWord.exec(sql) ?? []
+  const isScript = /^(?:set|lock|savepoint|release|rollback)$/i.test(word) && /;\s*\S/.test(sql)
   return (
-    /^(?:select|with|insert|replace|update|delete|merge)$/i.test(word) && writingOrLocking.test(sql)
+    (isScript || /^(?:select|with|insert|replace|update|delete|merge)$/i.test(word)) &&
+    writingOrLocking.test(sql)
   )
 }
 
