@@ -16,7 +16,7 @@ import {
   type FencingToken,
 } from './current-transaction.ts'
 import { databaseResource } from './dialects.ts'
-import { note } from './service-transactions.ts'
+import { note } from './transaction-scope.ts'
 import { copyOf, type StoredCopy, valueOf } from './stored-copy.ts'
 
 /** The other methods of an action, by their names in the same bean. Each gets the action's arguments. */

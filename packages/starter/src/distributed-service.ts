@@ -34,6 +34,7 @@ import { cleanupOf } from './cleanup.ts'
 import { databaseResource, dialectOf } from './dialects.ts'
 import { guardedManager } from './guarded-manager.ts'
 import { IdempotentMethods, keyReservations, keysResource } from './idempotency.ts'
+import { JoinedOrGlobal } from './joined-or-global.ts'
 import { JoinedOrLocal } from './joined-or-local.ts'
 import { KeyTable, keyTable } from './key-table.ts'
 import { Messages, messagesResource, relayOf, waitingMessages } from './messages.ts'
@@ -42,7 +43,6 @@ import { defaultModes, type DistributedServiceOptions, serviceRules } from './op
 import { RemoteServices } from './remote-services.ts'
 import { serviceAspect } from './service-aspect.ts'
 import { ServiceTemplate } from './service-template.ts'
-import { ServiceTransactions } from './service-transactions.ts'
 import { atTablesOf, createTables, hasTccFences } from './tables.ts'
 
 /** Stands for the tables, which must exist before anything uses the database. */
@@ -221,9 +221,7 @@ function transactionBeans(
       Transactions,
       [Coordinator],
       (opened) =>
-        new ServiceTransactions(
-          new GlobalTransactionManager(opened, { mode, enforcesReadOnly: true }),
-        ),
+        new JoinedOrGlobal(new GlobalTransactionManager(opened, { mode, enforcesReadOnly: true })),
     ),
   ]
 }

@@ -16,7 +16,7 @@ import { copyFor } from './action-values.ts'
 import { hasActions } from './actions.ts'
 import { currentAction, type CurrentGlobal, currentGlobal } from './current-transaction.ts'
 import type { Claim, EarlierClaim, KeyTable } from './key-table.ts'
-import { note } from './service-transactions.ts'
+import { note } from './transaction-scope.ts'
 import { copyOf, valueOf } from './stored-copy.ts'
 
 /** The idempotency key of a method. */

@@ -1,8 +1,8 @@
-import type { TransactionAttributes, Transactions } from '@lockstep/framework/transactions'
+import { type TransactionAttributes, Transactions } from '@lockstep/framework/transactions'
 import type { Resources } from '@lockstep/tx'
 import { JoiningTransactionManager } from '@lockstep/tx/transaction-manager'
 import { ambient, asGlobal, currentAction } from './current-transaction.ts'
-import { ServiceTransactions } from './service-transactions.ts'
+import { TransactionScopes } from './transaction-scope.ts'
 
 /** Says that the work needs a transaction of its own, once the rules for a caller's request have allowed that. */
 const needsLocal = new Error('the work needs a local transaction')
@@ -16,7 +16,8 @@ class JoiningManager extends JoiningTransactionManager<Resources> {
 }
 
 /** The transactions of a service without a coordinator. Work joins its caller's transaction, or else a local one. */
-export class JoinedOrLocal extends ServiceTransactions {
+export class JoinedOrLocal extends Transactions<unknown> {
+  readonly #scopes = new TransactionScopes(this, (...call) => this.#propagate(...call))
   readonly #local: Transactions<unknown>
 
   constructor(local: Transactions<unknown>) {
@@ -38,15 +39,20 @@ export class JoinedOrLocal extends ServiceTransactions {
     else super.afterCompletion(hook)
   }
 
-  protected override async propagate<R>(
-    work: () => Promise<R>,
-    attributes: TransactionAttributes,
-  ): Promise<R> {
+  override run<R>(work: () => R | Promise<R>, attributes?: TransactionAttributes): Promise<R> {
+    return this.#scopes.run(work, attributes)
+  }
+
+  override runIn<R>(transaction: unknown, work: () => R | Promise<R>): Promise<R> {
+    return super.runIn(transaction, () => this.#scopes.enter(work, {}))
+  }
+
+  async #propagate<R>(work: () => Promise<R>, attributes: TransactionAttributes): Promise<R> {
     const { propagation } = attributes
     if (propagation === 'requires-new' || propagation === 'not-supported' || this.#isLocal)
       return await this.#local.run(work, attributes)
     return await super
-      .propagate(work, attributes)
+      .run(work, attributes)
       .catch((error: unknown) =>
         error === needsLocal ? this.#local.run(work, attributes) : Promise.reject(error),
       )

@@ -17,7 +17,7 @@ import {
   TccResource,
 } from '@lockstep/tx'
 import { currentGlobal } from './current-transaction.ts'
-import { note } from './service-transactions.ts'
+import { note } from './transaction-scope.ts'
 
 /** The name of the waiting messages among a service's resources. Decision logs store it. */
 export const messagesResource = 'db.mq'

@@ -14,7 +14,7 @@ import { checkOptions, InvalidOptionError, option, Semaphore } from '@lockstep/p
 import { carryFencingToken, fencingTokenOf } from '@lockstep/tx'
 import { asyncVariable } from './async-variable.ts'
 import { asGlobal, currentAction, type FencingToken } from './current-transaction.ts'
-import { currentScope } from './service-transactions.ts'
+import { currentScope } from './transaction-scope.ts'
 
 /** The lock of a method. */
 export interface LockAttributes extends Pick<AcquireOptions, 'ttlMs' | 'waitMs'> {

@@ -2,7 +2,7 @@ import { TransactionError, type Transactions } from '@lockstep/framework/transac
 import { InvalidOptionError } from '@lockstep/process/async'
 import { callService, type ServiceSession } from '@lockstep/tx/services'
 import { asGlobal } from './current-transaction.ts'
-import { note } from './service-transactions.ts'
+import { note } from './transaction-scope.ts'
 
 /** The bean by which transactional methods call the `services` of a `distributedService`. */
 export class RemoteServices {

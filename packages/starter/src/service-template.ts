@@ -5,7 +5,7 @@ import {
   SqlSessionTemplate,
   type UpdateStatement,
 } from '@lockstep/framework/sql-session'
-import { note } from './service-transactions.ts'
+import { note } from './transaction-scope.ts'
 
 /** A service's template, which tells the transaction's scope of its reads and writes. */
 export class ServiceTemplate extends SqlSessionTemplate {

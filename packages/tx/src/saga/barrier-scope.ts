@@ -1,10 +1,10 @@
 /** Lets transactions that begin within the work of a `Barrier` find it, and find a connection. */
 import { type SqlClient, sqlDriver } from '@lockstep/drivers'
 import type { Milliseconds } from '@lockstep/process'
-import { Semaphore } from '@lockstep/process/async'
+import { Deadline, Semaphore } from '@lockstep/process/async'
 import { asyncLocalStorage, type AsyncVariable } from '@lockstep/process/internal'
 import { resourceDrivers } from '../core/resource-drivers.ts'
-import { withBranchDeadline } from '../local/connection.ts'
+import { TxError } from '../core/tx-error.ts'
 
 /** One call of `Barrier.run`. */
 export interface BarrierScope {
@@ -42,6 +42,9 @@ export async function inBarrierScope<Value>(
   const run = (): Promise<Value> => scopes?.run(scope, () => work(scope)) ?? work(scope)
   const slots = slotsByDriver.get(Object(resourceDrivers.get(fences)))
   if (slots === undefined || enclosingBarrier() !== undefined) return await run()
-  const release = await withBranchDeadline({ timeoutMs }, (deadline) => slots.acquire(deadline))
+  const late = (): TxError =>
+    new TxError('timed-out', `other barriers have kept their connections for ${timeoutMs} ms`)
+  const deadline = new Deadline({ timeoutMs, late })
+  const release = await slots.acquire(deadline).finally(() => deadline.clear())
   return await run().finally(release)
 }

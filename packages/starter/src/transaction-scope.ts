@@ -1,4 +1,4 @@
-import { type TransactionAttributes, Transactions } from '@lockstep/framework/transactions'
+import type { TransactionAttributes, Transactions } from '@lockstep/framework/transactions'
 import { warnOnce } from '@lockstep/process/internal'
 import { enclosingBarrier } from '@lockstep/tx/internal'
 import { asyncVariable } from './async-variable.ts'
@@ -26,22 +26,32 @@ export function note(fact: 'hasRead' | 'mayHaveWritten' | 'hasIdempotencyKey'): 
   if (scope !== undefined) scope[fact] = true
 }
 
-/** The `Transactions` of a service. The outermost work of each transaction has a scope. */
-export class ServiceTransactions extends Transactions<unknown> {
-  override async run<R>(
-    work: () => R | Promise<R>,
-    attributes: TransactionAttributes = {},
-  ): Promise<R> {
+/** Begins or joins the transaction of some work. */
+type Propagate = <R>(work: () => Promise<R>, attributes: TransactionAttributes) => Promise<R>
+
+/** Gives a scope to the outermost work of each transaction. */
+export class TransactionScopes {
+  readonly #transactions: Transactions<unknown>
+  readonly #propagate: Propagate
+
+  constructor(transactions: Transactions<unknown>, propagate: Propagate) {
+    this.#transactions = transactions
+    this.#propagate = propagate
+  }
+
+  async run<R>(work: () => R | Promise<R>, attributes: TransactionAttributes = {}): Promise<R> {
     const barrier = enclosingBarrier()
     const { propagation = 'required' } = attributes
     const isApart =
-      barrier !== undefined && propagation === 'required' && this.current() === undefined
+      barrier !== undefined &&
+      propagation === 'required' &&
+      this.#transactions.current() === undefined
     let scope: TransactionScope | undefined
     const noted = (): R | Promise<R> => {
       scope = currentScope()
       return work()
     }
-    const result = await this.propagate(() => this.#inScope(noted, attributes), attributes)
+    const result = await this.#propagate(() => this.enter(noted, attributes), attributes)
     if (isApart && scope?.mayHaveWritten === true && !scope.hasIdempotencyKey) {
       barrier.hasCommittedApart = true
       warnOnce(
@@ -51,17 +61,9 @@ export class ServiceTransactions extends Transactions<unknown> {
     return result
   }
 
-  override runIn<R>(transaction: unknown, work: () => R | Promise<R>): Promise<R> {
-    return super.runIn(transaction, () => this.#inScope(work, {}))
-  }
-
-  /** Begins or joins the transaction of some work. */
-  protected propagate<R>(work: () => Promise<R>, attributes: TransactionAttributes): Promise<R> {
-    return super.run(work, attributes)
-  }
-
-  async #inScope<R>(work: () => R | Promise<R>, { undoes }: TransactionAttributes): Promise<R> {
-    const transaction = this.current()
+  /** Runs work that is already in its transaction. */
+  async enter<R>(work: () => R | Promise<R>, { undoes }: TransactionAttributes): Promise<R> {
+    const transaction = this.#transactions.current()
     const outer = currentScope()
     if (outer?.last !== undefined && outer.transaction === transaction) return await work()
     const facts = { hasRead: false, mayHaveWritten: false, hasIdempotencyKey: false }
@@ -70,7 +72,7 @@ export class ServiceTransactions extends Transactions<unknown> {
       const { last = [] } = scope
       scope.last = undefined
       // As a participant, a step that fails causes a rollback, whatever `undoes` says.
-      for (const step of last) await this.propagate(step, {})
+      for (const step of last) await this.#propagate(step, {})
     }
     try {
       const result = await scopes.run(scope, async () => await work())
