@@ -116,6 +116,20 @@ export function executeCases(poolOf: () => Pool): void {
       ])
   })
 
+  test('a limit of -1 or infinity means all rows, and a fraction is cut off', async () => {
+    const found = [-1, Number.POSITIVE_INFINITY, 1.5].map((limit) =>
+      rowsOf('select 1 union all select 2 limit ?', [limit]),
+    )
+    expect((await Promise.all(found)).map((rows) => rows.length)).toEqual([2, 2, 1])
+  })
+
+  test('a boolean finds itself in JSON', async () => {
+    await driver.execute('create table flags (doc json)')
+    await driver.execute("insert into flags values (json_object('a', ?))", [true])
+    const sql = "select 1 from flags where json_extract(doc, '$.a') = ?"
+    expect(await rowsOf(sql, [true])).toHaveLength(1)
+  })
+
   test('an insert ID is exact up to 2^64', async () => {
     await driver.execute('create table keyed (id bigint unsigned auto_increment primary key)')
     for (const key of [id, 2n ** 64n - 616n])

@@ -53,13 +53,14 @@ export function bind(syntax: Syntax, values: readonly SqlValue[], facts: ServerF
   return { sql: edited(sql, edits), values: sent }
 }
 
-/** An infinity works as an open bound: in a comparison, and in the call that never chooses it. */
+/** An infinity works as an open bound: in a comparison, as a limit, and in the call that never chooses it. */
 function isStorableInfinity(
   value: SqlValue,
   { role, call, at }: Placeholder,
   { sql }: Syntax,
 ): boolean {
   if (typeof value !== 'number' || Number.isFinite(value) || role === 'compared') return false
+  if (role === 'limit') return value < 0
   return (
     call === undefined || /least\s*$/i.test(sql.slice(0, sql.lastIndexOf(call, at))) !== value > 0
   )
@@ -68,6 +69,8 @@ function isStorableInfinity(
 function bindingOf(value: SqlValue, role: Role): Binding {
   if (typeof value === 'string') return stringBinding(value, role)
   if (typeof value === 'number' || typeof value === 'bigint') return numberBinding(value, role)
+  // MySQL compares only the keyword with a boolean in JSON.
+  if (typeof value === 'boolean' && role === 'compared') return [`${value} `]
   if (typeof value === 'boolean') return ['(cast(? as signed) is true)', value ? '1' : '0']
   if (value instanceof Uint8Array) return ['cast(? as binary)', value]
   return value instanceof Date ? ['? /* date */', value] : ['?', value]
@@ -75,8 +78,9 @@ function bindingOf(value: SqlValue, role: Role): Binding {
 
 function numberBinding(value: number | bigint, role: Role): Binding {
   const numeral = numeralOf(value)
-  if (role === 'limit' && /^\d+$/.test(numeral)) return ['?', numeral]
-  if (role === 'limit' || role === 'constant') return [`${numeral} `]
+  if (role === 'limit')
+    return ['?', value > Number.MAX_SAFE_INTEGER ? `${Number.MAX_SAFE_INTEGER}` : numeral]
+  if (role === 'constant') return [`${numeral} `]
   const isReturned = role === 'returned' || role === 'united'
   if (typeof value === 'bigint') {
     // A string is compared exactly with any column. A number and a `VARCHAR` would be two doubles, without an index.
