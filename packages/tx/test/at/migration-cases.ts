@@ -15,6 +15,7 @@ function migrationsOf({ dialect }: LivingDatabase): readonly string[] {
     postgres: [
       'alter price type numeric(12, 4)',
       'alter amount type bigint',
+      'add column twice int generated always as (id * 2) stored',
       'rename column 名 to title',
     ],
     sqlite: ['rename column 名 to title'],

@@ -15,6 +15,9 @@ interface Slot {
   readonly age: number
   /** An expression for its value in a row that was absent when it was added. */
   readonly fallback: string
+  /** Its name, or the expression of a stored generated column. */
+  readonly value: string
+  readonly isGenerated: boolean
 }
 
 interface StoredRecord extends UndoRecord {
@@ -31,7 +34,9 @@ select attisdropped as "isDropped", age(a.xmin) as age, case
   when atthasmissing then format('(%L::text[])[1]', attmissingval)
   when attidentity <> '' then format('nextval(%L)', pg_get_serial_sequence(attrelid::regclass::text, attname))
   when attgenerated = '' and atthasdef then pg_get_expr(adbin, adrelid)
-  else 'null' end as fallback
+  else 'null' end as fallback, attgenerated = 's' as "isGenerated", case
+  when attgenerated = 's' then format('(%s)::%s', pg_get_expr(adbin, adrelid), format_type(atttypid, atttypmod))
+  else quote_ident(attname) end as value
 from pg_attribute a left join pg_attrdef on adrelid = attrelid and adnum = attnum
 where attrelid = $1::regclass and attnum > 0 order by attnum`
 
@@ -73,8 +78,12 @@ async function fit(
   const candidates = slots.filter((slot) => !slot.isDropped || isLater(slot))
   if (candidates.length < count) return undefined
   const added = candidates.slice(count).filter(({ isDropped }) => !isDropped)
+  const values = slots.flatMap(({ isDropped, value }) => (isDropped ? [] : value))
+  const row = added.some(({ isGenerated }) => isGenerated)
+    ? `(select row(${values.join()}) from unnest(array[image::${table}]))`
+    : `image::${table}`
   const rebuilt = (tails: ReadonlyMap<string, readonly string[]>): Promise<readonly UndoRecord[]> =>
-    rewritten(own, records, (image, key) => {
+    rewritten(own, records, row, (image, key) => {
       const kept = fieldsOf(image).filter((_, at) => candidates[at]?.isDropped === false)
       return `(${[...kept, ...(tails.get(key) ?? [])].join()})`
     })
@@ -91,17 +100,18 @@ async function fit(
   return await rebuilt(tails)
 }
 
-/** Changes each image, and lets the server write it anew, because a wider column may write 1.5 as 1.50. */
+/** Changes each image, and lets the server write it anew as `row`, because a wider column may write 1.5 as 1.50. */
 async function rewritten(
   own: OwnStatements,
-  records: readonly [UndoRecord, ...UndoRecord[]],
+  records: readonly UndoRecord[],
+  row: string,
   change: (image: string, key: string) => string,
 ): Promise<readonly UndoRecord[]> {
   const images = records.flatMap(({ key, before, after }) =>
     [before, after].map((one) => one && change(one, key)),
   )
   const { rows } = await own.query(
-    `select nullif(image::${records[0].table}::text, image) as image
+    `select case when image is not null then nullif(${row}::text, image) end as image
      from json_array_elements_text($1::json) with ordinality given(image, position) order by position`,
     [JSON.stringify(images)],
   )
