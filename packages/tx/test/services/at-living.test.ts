@@ -14,6 +14,7 @@ import { connectionStateHolds } from '../at/connection-state-cases.ts'
 import { type LivingDatabase, undecided } from '../at/living-database.ts'
 import { migrationsHold } from '../at/migration-cases.ts'
 import { undecidedChangesHold } from '../at/undecided-cases.ts'
+import { everydayStatementsHold } from '../at/everyday-statement-cases.ts'
 import { counted } from './bank.ts'
 import { sharedServer } from './shared-servers.ts'
 
@@ -25,6 +26,7 @@ function livingDatabaseHolds(
   observed: (observe: Observe) => Parameters<typeof undecided>[0],
 ): void {
   undecidedChangesHold(database)
+  everydayStatementsHold(database)
   migrationsHold(database)
   connectionStateHolds(database)
 
@@ -46,6 +48,25 @@ function livingDatabaseHolds(
     await (await undecided(resource, (db) => db.query(raise))).end('commit')
     const { rows } = await database.driver().query('select price from seat')
     expect([runs, rows]).toEqual([2, [{ price: '11' }, { price: '11' }]])
+  })
+
+  test('a statement is not repeated for a rollback in another table', async () => {
+    for (const table of ['cart', 'visit'])
+      await database.plain().query(`create table ${table} (id int primary key)`)
+    await database.enable(['cart', 'visit'])
+    const clear = 'delete from cart'
+    let runs = 0
+    const resource = observed(async (begin, statement) => {
+      if (statement?.sql === clear && runs++ === 0) {
+        const { end } = await undecided(database.at(0), (db) =>
+          db.query('insert into visit values (1)'),
+        )
+        await end('rollback')
+      }
+      return await begin()
+    })
+    await (await undecided(resource, (db) => db.query(clear))).end('commit')
+    expect(runs).toBe(1)
   })
 }
 
@@ -82,6 +103,29 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
     })
     await end('commit')
     expect(Object(value)[0]).toEqual([{ changed: 1, seen: 2 }])
+  })
+
+  test('an upsert counts once, also if its key cannot be tested', async () => {
+    await pool.query(
+      'create table page (id serial primary key, url text, hits int, unique (url(50)))',
+    )
+    await mysqlAtResource(pool).enable(['page'])
+    const sql = 'insert into page (url, hits) values (?, 1) on duplicate key update hits = hits + 1'
+    for (const [at, resource] of [mysqlAtResource(pool), new MysqlResource(pool)].entries())
+      await (await undecided(resource, (db) => db.query(sql, [`/${at}`]))).end('commit')
+    expect((await pool.query('select hits from page'))[0]).toEqual([{ hits: 1 }, { hits: 1 }])
+  })
+
+  test('transactions that keep their connections leave one to the pool', async () => {
+    const small = await create('small', 3)
+    const at = mysqlAtResource(small)
+    await at.enable()
+    const work = () =>
+      undecided(at, async (db) => {
+        await db.query('select @rank := 0')
+        return await small.query('select 1')
+      })
+    await expect(Promise.all([work(), work(), work()])).resolves.toHaveLength(3)
   })
 
   test('a table that is not in the list gets no trigger, and its catalog is never sent', async () => {

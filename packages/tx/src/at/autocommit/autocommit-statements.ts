@@ -176,7 +176,12 @@ export class AutocommitStatements<Session> {
           this.#insertId = BigInt(String(summary['insert_id']))
           return result
         },
-        { isAt: true, reader: { id, at: this.#options }, kept: this.#kept },
+        {
+          isAt: true,
+          reader: { id, at: this.#options },
+          // A kept connection takes a permit, as that of an XA branch does, so that the pool has a spare one.
+          ...(this.#kept && { kept: this.#kept, branch: { id, timeoutMs: leftMs } }),
+        },
       )
     // A deadlock rolls back only this statement, with its undo records and its marker.
     const attempt = { run: () => retryingConflicts(timeoutMs, transaction), isLocked: isRowLocked }

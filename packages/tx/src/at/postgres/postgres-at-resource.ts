@@ -19,6 +19,7 @@ import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../.
 import { resourceDrivers } from '../../core/resource-drivers.ts'
 import type { BranchPhase } from '../../local/xid-rules.ts'
 import { type AtOptions, checkAtOptions } from '../../local/lock-wait.ts'
+import { replaceWithTraces } from '../../local/postgres/postgres-undo-log.ts'
 import { forgetPlans } from '../../local/undecided/plan-cache.ts'
 import { resolvingRules, soundAtRules } from '../rules.ts'
 import { withRemedy } from '../undo.ts'
@@ -210,7 +211,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     try {
       await own.query('select lockstep.begin_undo($1)', [id])
       await new PostgresUndo(own).undo(await fittedRecordsOf(own, id, dirtyRows === 'keep'), rules)
-      await own.query('delete from lockstep.change where branch = $1', [id])
+      await own.query(replaceWithTraces, [id])
       await local.end('commit', 'COMMIT')
     } catch (error) {
       await local.rollback()

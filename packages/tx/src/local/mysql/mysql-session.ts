@@ -2,6 +2,7 @@ import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
 import { answeringIsFirst, notePrepared, sqlOf, withQueryForms } from '@lockstep/drivers/internal'
 import type { LocalUse } from '../port.ts'
 import type { StatementGuard } from '../statement-guard.ts'
+import type { SentStatement } from '../undecided/undo-log.ts'
 import type { EarlyEndCheck } from './early-end-check.ts'
 import type { GlobalLockCheck } from './global-locks.ts'
 
@@ -36,6 +37,18 @@ export function mysqlSession<Connection extends MysqlConnection>(
   return { query: formsOf('query'), execute: formsOf('execute') } as MysqlSession<Connection>
 }
 
+/** `mysql2` expands `values ?` and `set ?` to whole rows, whose keys the check needs. */
+function expanded(
+  statement: SentStatement,
+  connection: MysqlConnection & { format?(sql: string, values: unknown): string },
+): SentStatement {
+  const { sql, values, isPrepared = false } = statement
+  const hasRows = !isPrepared && /\b(?:values|set)\s*(?:\?(?!\?)|\(\?\))/i.test(sql)
+  return hasRows && connection.format
+    ? { sql: connection.format(sql, values), values: [] }
+    : statement
+}
+
 /**
  * The session of one transaction on a connection. It needs an `earlyEndCheck` unless the server or AT refuses
  * the statements that would end the transaction.
@@ -61,7 +74,7 @@ export function guardedSession<Connection extends MysqlConnection>(
       }
       const given: unknown = values ?? Reflect.get(Object(sql), 'values')
       const statement = { sql: sqlOf([sql]), values: given, isPrepared: method === 'execute' }
-      const result = await (locks?.run(statement, send) ?? send())
+      const result = await (locks?.run(expanded(statement, connection), send) ?? send())
       earlyEndCheck?.afterStatement(result[0])
       return result
     })

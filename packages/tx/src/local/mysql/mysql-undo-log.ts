@@ -114,8 +114,8 @@ class MysqlUndoLog implements UndoLog {
     if (table === undefined) return undefined
     const columns =
       await this.#rows(`select column_name as name, data_type as type, collation_name as collated,
-      character_set_name as charset, column_default as fallback, length(generation_expression) as computed
-      ${about('columns')} order by ordinal_position`)
+      character_set_name as charset, column_default as fallback, length(generation_expression) as computed,
+      column_type as declared ${about('columns')} order by ordinal_position`)
     const parts =
       await this.#rows(`select index_name as id, if(sub_part is null, column_name, null) as name
       ${about('statistics')} and non_unique = 0 order by index_name <> 'PRIMARY'`)
@@ -175,12 +175,15 @@ class MysqlUndoLog implements UndoLog {
       ? await withQueryTimeout(withReserve(this.driver, queuedMs).connect())
       : undefined
     const client = (second ?? this.#connection).client as Client
+    const hasEnum = [...test.columns].some(({ isEnum }) => isEnum)
     try {
       const found = await matchingLiterals(test, images, values, batchSize, async (sql, bound) => {
         const options = { sql, rowsAsArray: true, nestTables: false }
         if (isPrepared) notePrepared(client, options)
         const request = client[isPrepared ? 'execute' : 'query'](options, bound)
         const [rows] = await (second === undefined ? request : withQueryTimeout(request, testMs))
+        if (hasEnum && (await hasWarned(second ?? this.#connection)))
+          return images.map((_, index) => index)
         return rows.map(([index]) => index)
       })
       second?.release(!autocommits)
@@ -199,6 +202,12 @@ class MysqlUndoLog implements UndoLog {
   }
 }
 
+/** The server warns when a test compares the name of an enum's value with a number. Its result is then wrong. */
+async function hasWarned(connection: SqlConnection): Promise<boolean> {
+  const { rows } = await withQueryTimeout(connection.query(`show warnings ${unlimited}`))
+  return rows.some((row) => row['Code'] === '1292')
+}
+
 const castTypes: ReadonlyMap<unknown, string> = new Map([
   ['date', 'date'],
   ['time', 'time(6)'],
@@ -211,13 +220,24 @@ const castTypes: ReadonlyMap<unknown, string> = new Map([
   ['inet6', 'inet6'],
 ])
 
-function columnOf({ name, type, collated, charset, fallback, computed }: TextRow): ShapeColumn {
+function columnOf({
+  name,
+  type,
+  collated,
+  charset,
+  fallback,
+  computed,
+  declared,
+}: TextRow): ShapeColumn {
   const isStored = !(Number(computed) > 0)
   return {
     name: String(name),
     isStored,
-    // An image has the name of an enum's value, but a condition may have its number.
-    isComparable: isStored && type !== 'json' && type !== 'enum' && type !== 'set',
+    // An enum's name that spells a number is compared with one without a warning.
+    isComparable: isStored && !/^(?:json|set|enum.*[(,]'[-+\d.' ])/.test(String(declared)),
+    isEnum: type === 'enum',
+    roundsTo:
+      /^(?:date|decimal)\S*/.exec(String(declared).replace('timestamp', 'datetime'))?.[0] ?? null,
     isFresh: isStored && /^NULL$|uuid|nextval/.test(fallback ?? 'NULL'),
     typed(literal) {
       if (castTypes.has(type)) return `cast(${literal} as ${castTypes.get(type)})`

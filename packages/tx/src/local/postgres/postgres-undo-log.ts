@@ -28,6 +28,7 @@ const shape = `
 select c.oid::regclass::text as name,
   array(
     select json_build_object('name', attname, 'isStored', true, 'isComparable', attgenerated <> 'v',
+      'roundsTo', substring(format_type(atttypid, atttypmod) from '^(?:date$|(?:numeric|timestamp)[(].*)'),
       'isFresh', attgenerated = '' and coalesce(pg_get_expr(adbin, adrelid) ~ 'nextval|uuid', true))
     from pg_attribute left join pg_attrdef on adrelid = attrelid and adnum = attnum
     where attrelid = c.oid and attnum > 0 and not attisdropped order by attnum
@@ -47,17 +48,29 @@ select c.oid::regclass::text as name,
   case when relkind = 'v' then pg_get_viewdef(c.oid) end as definition
 from pg_class c where c.oid = to_regclass($1)`
 
-/** A branch commits once, so its ID is the trace of its rollback. That may have begun just before the commit. */
+/** A branch commits once, so its ID and a table name the trace of its rollback. No branch ID has a space. */
+const trace = "concat('undone ', relation::oid, ' ', branch)"
+
+/** Deletes the undo records of the branch `$1`, and leaves a trace for each of their tables. */
+export const replaceWithTraces: string = `
+with undone as (delete from lockstep.change where branch = $1 returning branch, relation)
+insert into lockstep.branch (id, undone_at) select distinct ${trace}, statement_timestamp() from undone
+on conflict do nothing`
+
 const state = `
-with start as (select coalesce(nullif($2, '')::float8, extract(epoch from statement_timestamp())::bigint - 2) as time)
+with start as (select coalesce(nullif($2, '')::float8, extract(epoch from statement_timestamp())::bigint - 2) as time),
+tables as (
+  select item, array(select relid from pg_partition_tree(to_regclass(name))) || to_regclass(name) as relations
+  from json_array_elements_text($1::json) with ordinality named(name, item)
+)
 select 'change' as kind, item - 1 as item, position, branch, lockstep.full_name(relation) as relation, key as row_key,
   before as image_before, after as image_after
-from json_array_elements_text($1::json) with ordinality named(name, item)
-join lockstep.change on relation = any (array(select relid from pg_partition_tree(to_regclass(name))) || to_regclass(name))
+from tables join lockstep.change on relation = any (relations)
 union all select 'time', null, time::bigint, null, null, null, null, null from start
-union all select distinct 'open', 0, 0, branch, null, null, null, null from lockstep.change
+union all select distinct 'open', 0, 0, ${trace}, null, null, null, null from lockstep.change
 union all select 'undone', null, null, id, null, null, null, null from lockstep.branch
-  where undone_at >= (select to_timestamp(time) from start)`
+  where undone_at >= (select to_timestamp(time) from start)
+    and split_part(id, ' ', 2) in (select unnest(relations)::oid::text from tables)`
 
 const warned = new WeakSet<SqlDriver>()
 

@@ -37,9 +37,16 @@ export function keyFiltersOf(source: Source, shapes: Shapes): readonly Tokens[] 
   return key?.map((name) => byColumn.get(name) ?? [])
 }
 
-/** The filters that need nothing but the row. */
-export function ownFiltersOf(source: Source, shapes: Shapes): readonly Tokens[] {
-  return keyFiltersOf(source, shapes) ?? filtersOver([source], source, shapes).filter(isFlat)
+/** The filters that need nothing but the row, and the lists of values that it is joined with. */
+export function ownFiltersOf(source: Source, shapes: Shapes): readonly Fragment[] {
+  const own = keyFiltersOf(source, shapes) ?? filtersOver([source], source, shapes).filter(isFlat)
+  // What follows the first group is an alias, which may look like a call.
+  const lists = (source.lists ?? []).filter((list) =>
+    isRepeatable(list.slice(0, list.findIndex(({ type }) => type === 'group') + 1)),
+  )
+  if (own.length === 0 || lists.length === 0) return own
+  const from = lists.flatMap((list) => [', ', ...list]).slice(1)
+  return [['exists (select 1 from ', ...from, ' where ', ...joined(own, 'and'), ')']]
 }
 
 const isFlat = (filter: Tokens): boolean => !leavesOf(filter).some(isSubquery)
@@ -133,6 +140,10 @@ export function duplicatesOf(
         )
       : key.some((name) => name === null || indexOf(name) >= 0),
   )
+  const equation = (column: string, value: Tokens): Fragment => {
+    const type = shape.columns.find(({ name }) => name === column)?.roundsTo
+    return [`${quote(column)} = `, ...(type ? ['cast(', ...value, ` as ${type})`] : value)]
+  }
   return (rows.length > rowsMax ? [[]] : rows).flatMap((row) =>
     keys.flatMap((key) => {
       const values = key.map((name) => (row.length === columns.length && row[indexOf(name)]) || [])
@@ -142,7 +153,7 @@ export function duplicatesOf(
           : generating.test(first?.word ?? '')
       if (values.some(isNew)) return []
       const equations = values.flatMap((value, at) =>
-        isConstant(value, source, shapes) ? [[`${quote(key[at] ?? '')} = `, ...value]] : [],
+        isConstant(value, source, shapes) ? [equation(key[at] ?? '', value)] : [],
       )
       return [joined(equations, 'and')]
     }),

@@ -11,11 +11,12 @@ const harmless: ReadonlySet<string> = new Set(
   cast convert char varchar binary decimal numeric datetime timestamp date time interval coalesce ifnull nullif if iif
   abs mod round floor ceil least greatest min max sum count avg lower upper trim concat length char_length substr
   substring left right hex unhex decode encode convert_to md5 sha2 uuid_to_bin find_in_set now current_timestamp
-  date_add date_sub date_trunc extract year month day unix_timestamp from_unixtime json_extract unnest`.split(
+  curdate current_date date_format to_char date_add date_sub date_trunc extract year month day unix_timestamp from_unixtime json_extract unnest`.split(
     /\s+/,
   ),
 )
 const unrepeatable = /^(?:@|next|for|lock|rowid|_rowid_?|oid|ctid|xmin|default|\(|\))$/
+const clock = /^(?:now|curdate|current_date|current_timestamp)$/
 const logical = /^(?:or|xor|not|is|in|like|between|any|all|some|collate|as|distinct|[<>=!&|]+)$/
 
 export interface Mention {
@@ -60,7 +61,9 @@ export function isRepeatable(tokens: Tokens): boolean {
 export function isConstant(tokens: Tokens, source: Source, shapes: Shapes): boolean {
   const leaves = leavesOf(tokens)
   return (
-    leaves.some(({ type }) => type === 'literal' || type === 'parameter') &&
+    leaves.some(
+      ({ type, word }) => type === 'literal' || type === 'parameter' || clock.test(word),
+    ) &&
     isRepeatable(tokens) &&
     !tokens.some(({ word }) => logical.test(word)) &&
     !leaves.some(

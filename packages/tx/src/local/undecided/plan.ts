@@ -66,7 +66,7 @@ export async function planOf(
   let keys = 0
   for (const [source, shape] of shapes) {
     if (!shape.isEnabled) continue
-    if (source.role !== 'inserted')
+    if (source.role !== 'inserted' && !isClaim(source, shapes))
       dependencies.push(readBy(source, shape, shapes, conditions.get(source)))
     const found = duplicatesOf(source, shape, shapes, quote)
     if (found.length === 0) continue
@@ -90,6 +90,16 @@ export async function planOf(
       role === 'inserted' || role === 'changed' ? name : [],
     ),
   }
+}
+
+/** Whether it changes the rows that a subquery with `SKIP LOCKED` takes from the same table, as in a job queue. */
+function isClaim(source: Source, shapes: Shapes): boolean {
+  const table = shapes.get(source)?.name
+  return (
+    source.role === 'changed' &&
+    keyFiltersOf(source, shapes) === undefined &&
+    [...shapes].some(([{ skipsLocked }, { name }]) => skipsLocked === true && name === table)
+  )
 }
 
 /** `keys` counts the unique values whose duplicates the statement tolerates. */

@@ -11,6 +11,8 @@ export interface Source {
   readonly filters: readonly Tokens[]
   /** The tables whose columns the filters can name, the innermost query first. */
   readonly scopes: readonly (readonly Source[])[]
+  /** The items of its FROM clause that read no table, such as `(values (1), (2)) given (id)`. */
+  readonly lists?: readonly Tokens[]
   /** The subqueries around it. */
   readonly within: Tokens
   /** Whether the query has `SKIP LOCKED`, and so may miss a row. */
@@ -93,8 +95,7 @@ function clausesOf(body: Tokens): Clauses {
 
 function queriedIn(kind: string, clauses: Clauses, context: Context): readonly Source[] {
   const clause = (word: string): Tokens => clauses.get(word) ?? []
-  const lists = ['update', 'merge', 'from', 'using'].map((word) => joinedIn(clause(word)))
-  const joined = lists.flat()
+  const joined = ['update', 'merge', 'from', 'using'].flatMap((word) => joinedIn(clause(word)))
   // MySQL's `delete from a using a join b` names a table twice.
   const tables = joined.filter(
     (one, at) => !joined.slice(at + 1).some(({ alias }) => alias === one.alias),
@@ -116,6 +117,7 @@ function queriedIn(kind: string, clauses: Clauses, context: Context): readonly S
       role: /^(?:update|delete|merge)$/.test(kind) ? 'changed' : reading,
       filters: isUnfiltered ? [] : filters,
       scopes: [own, ...context.scopes],
+      lists: joined.flatMap((one) => (one.join === 'inner' && one.list ? [one.list] : [])),
       within: context.within,
       skipsLocked: has(clause('for'), 'skip'),
       ...(kind === 'update' && {
@@ -133,11 +135,13 @@ function queriedIn(kind: string, clauses: Clauses, context: Context): readonly S
 interface Joined extends Pick<Source, 'name' | 'alias'> {
   readonly join: 'inner' | 'left' | 'other'
   readonly on: readonly Tokens[]
+  /** Its tokens, if it reads no table. */
+  readonly list: Tokens | undefined
 }
 
-function joinedIn(list: Tokens): readonly Joined[] {
+function joinedIn(from: Tokens): readonly Joined[] {
   let next: Joined['join'] = 'inner'
-  return splitAt(list, ',', 'join', 'straight_join').flatMap((item): readonly Joined[] => {
+  return splitAt(from, ',', 'join', 'straight_join').flatMap((item): readonly Joined[] => {
     const join = next
     const end = item.findLastIndex(({ word }) => !joining.test(word)) + 1
     const nextWords = item.slice(end)
@@ -146,13 +150,19 @@ function joinedIn(list: Tokens): readonly Joined[] {
     const [head = [], on = [], ...nested] = splitAt(item.slice(0, end), 'on')
     const [table, after] = withoutModifiers(head).filter(({ word }) => word !== 'as')
     if (table === undefined) return []
-    if (table.type === 'group' && !isSubquery(table))
+    if (table.type === 'group' && !isSubquery(table) && !has(table.children, 'values'))
       return joinedIn(table.children).map((one) => ({ ...one, join: 'other' }))
     const name = table.type === 'name' && after?.type !== 'group' ? table.parts : []
     const [alias = ''] =
       after?.type === 'name' && !noAlias.test(after.word) ? after.parts : name.slice(-1)
-    return [{ name, alias, join: nested.length > 0 ? 'other' : join, on: conjunctsOf(on) }]
+    const isList = name.length === 0 && !has(head, 'using') && !readsTable(head)
+    const list = isList ? head : undefined
+    return [{ name, alias, list, join: nested.length > 0 ? 'other' : join, on: conjunctsOf(on) }]
   })
+}
+
+function readsTable(tokens: Tokens): boolean {
+  return tokens.some(({ word, children }) => word === 'from' || readsTable(children))
 }
 
 function insertedBy(

@@ -43,9 +43,9 @@ const writingOrLocking = /\b(?:insert|replace|update|delete|merge|share)\b/i
 /** A quick test that most plain reads fail. */
 export function mayWriteOrLock(sql: string): boolean {
   const [, word = ''] = firstWord.exec(sql) ?? []
-  const isScript = /^(?:set|lock|savepoint|release|rollback)$/i.test(word) && /;\s*\S/.test(sql)
+  const isScript = /^(?:lock|savepoint|release|rollback)$/i.test(word) && /;\s*\S/.test(sql)
   return (
-    (isScript || /^(?:select|with|insert|replace|update|delete|merge)$/i.test(word)) &&
+    (isScript || /^(?:select|with|set|insert|replace|update|delete|merge)$/i.test(word)) &&
     writingOrLocking.test(sql)
   )
 }
@@ -133,13 +133,16 @@ export class UndecidedCheck {
   ): Promise<Result> {
     const transaction = this.#transaction
     const isAt = this.#reader.at !== undefined
-    // AT checks the rows of a locking read like those of a write.
-    const isKeyed =
-      plan.kind === 'row' || plan.kind === 'upsert' || (plan.kind === 'locked-row' && isAt)
     const isLocking =
       transaction.locksDuplicates &&
       plan.insertedRows !== undefined &&
       plan.dependencies.every(({ isLocked }) => isLocked)
+    const isKeyed =
+      plan.kind === 'row' ||
+      // MySQL's count does not tell a new row from an unchanged one, and a repeat would update the new row.
+      (plan.kind === 'upsert' && (isLocking || !transaction.locksDuplicates)) ||
+      // AT checks the rows of a locking read like those of a write.
+      (plan.kind === 'locked-row' && isAt)
     const watch = this.#watch(statement, plan.dependencies)
     if (isKeyed || isLocking) {
       const result = await send()

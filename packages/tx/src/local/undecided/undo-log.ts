@@ -9,6 +9,10 @@ export interface ShapeColumn {
   readonly isComparable: boolean
   /** Whether it equals that of no other row if an insert leaves it out: it is null, or from a generator. */
   readonly isFresh: boolean
+  /** Whether a condition may use the number of its value, although an image has the name. */
+  readonly isEnum?: boolean
+  /** The type to which it rounds a new value, as a `DATE` does with a time of day. */
+  readonly roundsTo?: string | null
   /** Gives a literal the column's type and collation. Only where images consist of literals. */
   typed?(literal: string): string
 }
