@@ -69,9 +69,14 @@ export function everydayStatementsHold(database: LivingDatabase): void {
       },
     )
 
-    test.runIf(isMysql)('a locking read into a variable waits', async () => {
+    test
+      .runIf(isMysql)
+      .each([
+        'set @state = (select state from job where id = 1 for update)',
+        "insert into job (id, state) values (1, 'run') on duplicate key update tries = 5",
+      ])('in another mode, %s gives no result', async (sql) => {
       const reading = transactionsOf<Session>(database.driver()).transaction(60_000, (session) =>
-        session.query('set @state = (select state from job where id = 1 for update)'),
+        session.query(sql).then(() => expect.unreachable()),
       )
       await expect(reading).rejects.toMatchObject({ code: 'row-locked' })
     })

@@ -140,7 +140,8 @@ export class UndecidedCheck {
     const isKeyed =
       plan.kind === 'row' ||
       // MySQL's count does not tell a new row from an unchanged one, and a repeat would update the new row.
-      (plan.kind === 'upsert' && (isLocking || !transaction.locksDuplicates)) ||
+      // There, another mode meets global locks only at its commit, after the work has acted on the count.
+      (plan.kind === 'upsert' && ((isLocking && isAt) || !transaction.locksDuplicates)) ||
       // AT checks the rows of a locking read like those of a write.
       (plan.kind === 'locked-row' && isAt)
     const watch = this.#watch(statement, plan.dependencies)
