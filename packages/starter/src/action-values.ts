@@ -1,13 +1,13 @@
-/** Which values each phase of an action gets. */
+/** Which values each phase of an action gets in TCC and Saga mode. */
 import { warnOnce } from '@lockstep/process/internal'
-import { asGiven } from '@lockstep/tx/internal'
-import { type Copying, copyOf, type StoredCopy, valueOf } from './stored-copy.ts'
+import { watchInput } from '@lockstep/tx/internal'
+import { type Copying, copyOf, valueOf } from './stored-copy.ts'
 
 /** One argument of one call of an action. */
-export interface Argument {
+interface Argument {
   readonly forTry: unknown
-  /** After the try: the value as it was given, with what the try has filled in. */
-  forLaterPhases(): unknown
+  /** Returns the value for the later phases. */
+  afterTry(): unknown
 }
 
 /** Copies an argument or a result of a method, and warns of what the copy lacks. @throws {TxError} */
@@ -15,48 +15,33 @@ export function copyFor(method: string, value: unknown): Copying {
   const copying = copyOf(value)
   for (const name of copying.classes) {
     warnOnce(
-      `'${method}' takes or returns an instance of ${name}. Its stored copy has its data, but neither its class nor its methods: use plain data`,
+      `'${method}' takes or returns an instance of ${name}. Its stored copy has its public data, but neither its class nor its methods: use plain data`,
     )
   }
+  if (copying.hasFunctions) warnOnce(`'${method}' takes or returns a function, which is not stored`)
   return copying
 }
 
 /**
- * In TCC and Saga mode, the try gets the caller's value, unless that has code. Then it gets the copy, so that a try
- * which needs the code fails with nothing changed. Its compensation would fail for ever.
+ * The try gets the caller's value, unless that has an instance of a class. Then it gets the copy, so that a try which
+ * needs a method fails with nothing changed. Its compensation would fail for ever. An action that `isNested` in another
+ * one always gets the caller's value, on which programs of 0.3.0 rely.
  *
  * @throws {TxError} `invalid-option`.
  */
-export function storedArgument(action: string, value: unknown): Argument {
-  const { copy, lacksCode } = copyFor(action, value)
-  return restorable(action, copy, lacksCode ? valueOf(copy) : value)
-}
-
-/** In the other modes nothing is stored, so a value without a faithful copy is passed on as it is. */
-export function inProcessArgument(action: string, value: unknown): Argument {
-  const copying = copyIfPossible(value)
-  return copying?.lacksCode === false ? restorable(action, copying.copy, value) : passedOn(value)
-}
-
-export function passedOn(value: unknown): Argument {
-  return { forTry: value, forLaterPhases: () => value }
-}
-
-function restorable(action: string, given: StoredCopy, forTry: unknown): Argument {
+export function argumentOf(action: string, value: unknown, isNested: boolean): Argument {
+  const { copy, classes } = copyFor(action, value)
+  if (classes.size === 0 || isNested) return { forTry: value, afterTry: watchInput(action, value) }
+  const forTry = valueOf(copy)
+  const given = new Map(Object.entries(Object(forTry)))
+  const restored = watchInput(action, forTry)
   return {
     forTry,
-    forLaterPhases() {
-      const left = valueOf(copyIfPossible(forTry)?.copy ?? given)
-      const restored = asGiven(action, valueOf(given), left)
-      return restored === left ? forTry : restored
+    afterTry() {
+      // A generated key reaches the caller's entity, as in the other modes.
+      for (const [key, field] of Array.isArray(forTry) ? [] : Object.entries(Object(forTry)))
+        if (field !== given.get(key)) Reflect.set(Object(value), key, field)
+      return restored()
     },
-  }
-}
-
-function copyIfPossible(value: unknown): Copying | undefined {
-  try {
-    return copyOf(value)
-  } catch {
-    return undefined
   }
 }

@@ -5,9 +5,9 @@ import { LockError, passSqlFence } from '@lockstep/lock'
 import { assert } from '@lockstep/process'
 import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
 import { type Fences, type Mode, type Resource, SagaResource, TccResource } from '@lockstep/tx'
-import { markAsTry } from '@lockstep/tx/internal'
+import { markAsTry, watchInput } from '@lockstep/tx/internal'
 import type { Following } from '@lockstep/tx/orm'
-import { copyFor, inProcessArgument, passedOn, storedArgument } from './action-values.ts'
+import { argumentOf, copyFor } from './action-values.ts'
 import { asyncVariable } from './async-variable.ts'
 import {
   currentAction,
@@ -36,7 +36,7 @@ export interface ActionAttributes {
  * `twoPhaseAction.on(Stock, 'take', { cancel: 'giveBack' })`. In XA, AT and local transactions it is a plain
  * transactional method, so one method serves all modes.
  *
- * The bean must be an eager singleton. The later phases get copies of the arguments as they were given, and of the
+ * The bean must be an eager singleton. The later phases get copies of the arguments and of the
  * result. Those keep dates, bigints, maps, sets, bytes and the values of getters, but neither classes nor methods.
  */
 export const twoPhaseAction: Annotation<ActionAttributes> = new Annotation('twoPhaseAction')
@@ -146,14 +146,15 @@ export class Actions {
     const mode = (global ?? outer?.global)?.mode ?? 'xa'
     if (!hasActions([mode])) {
       if (confirm === undefined) return await proceed()
+      // A service without TCC and Saga mode has no other mode to agree with.
       const given = parameters.map((one) =>
-        hasActions(this.#modes) ? inProcessArgument(name, one) : passedOn(one),
+        hasActions(this.#modes) ? watchInput(name, one) : () => one,
       )
       const result = await proceed()
       await invoke(
         target,
         confirm,
-        given.map((one) => one.forLaterPhases()),
+        given.map((restored) => restored()),
         result,
       )
       return result
@@ -163,9 +164,9 @@ export class Actions {
       throw new InvalidOptionError(text)
     }
     const run = async (): Promise<unknown> => {
-      const given = parameters.map((one) => storedArgument(name, one))
+      const given = parameters.map((one) => argumentOf(name, one, global === undefined))
       const result = await proceed(...given.map(({ forTry }) => forTry))
-      const later = given.map((one) => one.forLaterPhases())
+      const later = given.map((one) => one.afterTry())
       const copies = later.map((one) => copyOf(one).copy)
       const done = { name, parameters: copies, result: copyFor(name, result).copy }
       if (confirm !== undefined && mode === 'saga') await invoke(target, confirm, later, result)

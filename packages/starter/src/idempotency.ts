@@ -6,7 +6,7 @@
  */
 import { type AnnotatedMethod, Annotation, type MethodCall } from '@lockstep/framework/aop'
 import { transactional } from '@lockstep/framework/transactions'
-import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
+import { checkOptions, InvalidOptionError, messageOf, option } from '@lockstep/process/async'
 import { type Fences, type Resource, TccResource, TxError } from '@lockstep/tx'
 import { asciiJson, isRowLocked, whenUnlocked } from '@lockstep/tx/internal'
 import type { Following } from '@lockstep/tx/orm'
@@ -71,21 +71,33 @@ export class IdempotentMethods {
     }
   }
 
-  /** Runs a method in the current transaction, unless its key is known. */
-  async call(
+  /**
+   * Returns work that runs a method in the current transaction, unless its key is known. The arguments are read now,
+   * because an attempt may change them before its transaction is retried.
+   */
+  once(
     { target, method, parameters }: MethodCall,
     attributes: IdempotencyAttributes,
     proceed: () => unknown,
-  ): Promise<unknown> {
+  ): () => Promise<unknown> {
     const table = this.#tableFor(target, method, attributes)
-    const { name = method, key, fingerprint = (...all) => all } = attributes
+    const { name = method, key, fingerprint = givenArguments } = attributes
+    const request = {
+      id: hashOf([this.#service, name, textOf(key(...(parameters as never[])), name)]),
+      fingerprint: hashOf(jsonOf(fingerprint(...(parameters as never[])), name)),
+    }
+    return () => this.#call(table, name, request, proceed)
+  }
+
+  async #call(
+    table: KeyTable,
+    name: string,
+    request: Omit<Claim, 'undecided'>,
+    proceed: () => unknown,
+  ): Promise<unknown> {
     const global = currentGlobal()
     const isReserved = global !== undefined && hasActions([global.mode])
-    const claim = {
-      id: hashOf([this.#service, name, textOf(key(...(parameters as never[])), name)]),
-      fingerprint: hashOf(copyOf(fingerprint(...(parameters as never[]))).copy.value),
-      undecided: isReserved ? global.id : null,
-    }
+    const claim = { ...request, undecided: isReserved ? global.id : null }
     const keys = isReserved ? await reservedKeys(global, name) : table
     note('hasIdempotencyKey')
     const run = async (): Promise<string | undefined> =>
@@ -94,12 +106,7 @@ export class IdempotentMethods {
     const earlier = await (isReserved ? whenUnlocked({ run, isLocked: isRowLocked }, {}) : run())
     if (earlier !== undefined) return valueOf(JSON.parse(earlier))
     const result = await proceed()
-    const stored = asciiJson(copyFor(name, result).copy)
-    if (stored.length > resultLengthMax) {
-      const text = `the result of '${name}' has ${stored.length} characters, and an idempotent method's may have ${resultLengthMax}. Return an id instead`
-      throw new InvalidOptionError(text)
-    }
-    await keys.record(claim.id, stored)
+    await keys.record(claim.id, storedResult(result, name))
     return result
   }
 
@@ -117,6 +124,32 @@ export class IdempotentMethods {
   }
 }
 
+function givenArguments(...all: readonly unknown[]): readonly unknown[] {
+  return all.slice(0, all.findLastIndex((one) => one !== undefined) + 1)
+}
+
+function jsonOf(fingerprint: unknown, name: string): unknown {
+  try {
+    return copyFor(name, fingerprint).copy.value
+  } catch (error) {
+    throw new InvalidOptionError(`'${name}' needs a fingerprint of plain data: ${messageOf(error)}`)
+  }
+}
+
+/** @throws {InvalidOptionError} unless a retry would get the same. */
+function storedResult(result: unknown, name: string): string {
+  const { copy, classes, hasFunctions } = copyOf(result)
+  const [lost = hasFunctions && 'Function'] = classes
+  if (lost !== false)
+    throw new InvalidOptionError(
+      `'${name}' is idempotent, so it must return plain data, not an instance of ${lost}`,
+    )
+  const stored = asciiJson(copy)
+  if (stored.length <= resultLengthMax) return stored
+  const text = `the result of '${name}' has ${stored.length} characters, and an idempotent method's may have ${resultLengthMax}. Return an id instead`
+  throw new InvalidOptionError(text)
+}
+
 /** The stored result of an earlier call, if there was one. @throws {TxError} `row-locked` or `invalid-option`. */
 function resultOf(earlier: EarlierClaim | null, claim: Claim, name: string): string | undefined {
   if (earlier === null) return undefined
@@ -127,7 +160,7 @@ function resultOf(earlier: EarlierClaim | null, claim: Claim, name: string): str
       `an earlier call of '${name}' with this key has not ended: retry later`,
     )
   if (fingerprint === claim.fingerprint) return result
-  const text = `'${name}' was already called with this key and other arguments. Use a new key, or give the method a fingerprint`
+  const text = `'${name}' has already committed with this key and other arguments. If a retry may differ in some, leave those out of the method's fingerprint`
   throw new TxError('invalid-option', text)
 }
 

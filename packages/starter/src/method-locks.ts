@@ -192,9 +192,9 @@ export class MethodLocks {
     const complete = await enterSqlFence(this.#sql, tokens)
     if (complete === undefined) return
     // The check of the snapshot would fix one, and hide newer rows from the method. So it comes last, unless the
-    // transaction has its snapshot already.
+    // transaction has its snapshot already, or has none at all, as in AT.
     const scope = currentScope()
-    if (scope?.last === undefined || scope.hasRead) await complete()
+    if (scope?.last === undefined || scope.hasRead || global?.mode === 'at') await complete()
     else scope.last.push(complete)
   }
 }

@@ -49,13 +49,15 @@ export function serviceAspect({ transactions, locks, actions, keys, tracer }: Pa
         const tokens = global === undefined ? [] : locks.tokensOf(global)
         return actions.call(call, action, { global, tokens }, proceed)
       }
-      const work = key === undefined ? act : () => keys.call(call, key, act)
-      if (lock === undefined) return await transact(work)
+      const work = key === undefined ? act : keys.once(call, key, act)
+      if (lock === undefined && attributes.retries === undefined) return await transact(work)
+      // A lock and a retry outlast the span of a transaction, so only a span around them makes the call one trace.
+      if (lock === undefined)
+        return await traced(tracer, 'method', { method }, async () => await transact(work))
       const { propagation, timeoutMs, signal: given } = attributes
       const signal = typeof given === 'function' ? given(...(parameters as never[])) : given
       const joined = propagation === 'requires-new' ? undefined : transactions.current()
-      // The lock outlasts the transaction's span, so only a span around both puts them into one trace.
-      return await traced(tracer, 'locked', { method }, () =>
+      return await traced(tracer, 'method', { method }, () =>
         locks.hold(
           lock,
           { parameters, joined: joined as object, timeoutMs, signal },

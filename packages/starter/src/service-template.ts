@@ -1,3 +1,4 @@
+import { codeOf } from '@lockstep/drivers/internal'
 import {
   type RowBounds,
   type SelectStatement,
@@ -32,9 +33,17 @@ export class ServiceTemplate extends SqlSessionTemplate {
   }
 }
 
-/** A read that this misses only moves a fence's refusal to the end of the transaction. */
+const bracketed = /\([^()]*\)/g
+const tableRead = /^\s*select\b.*\bfrom\s+(?!dual\b|\w+_schema\.|\S*\[)\S/is
+const noSnapshot = /\b(?:for\s+(?:update|share)|share\s+mode|limit\s+0)\b/i
+
+/**
+ * A read that this misses only moves a fence's refusal from before its method to the end of the transaction. So it
+ * looks only at the outermost `from`.
+ */
 function noteSelect({ texts }: { readonly texts: readonly string[] }): void {
-  const sql = texts.join('?')
-  if (/\breturning\b/i.test(sql)) note('mayHaveWritten')
-  else if (/\bfrom\s+(?!dual\b)\S/i.test(sql) && !/\b(?:update|share)\b/i.test(sql)) note('hasRead')
+  let code = codeOf(texts.join('?'), 'mysql')
+  while (code.search(bracketed) >= 0) code = code.replaceAll(bracketed, '[]')
+  if (/\breturning\b/i.test(code)) note('mayHaveWritten')
+  else if (tableRead.test(code) && !noSnapshot.test(code)) note('hasRead')
 }

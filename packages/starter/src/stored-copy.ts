@@ -25,38 +25,49 @@ export interface Copying {
   readonly copy: StoredCopy
   /** The classes of its instances, of which it has only the fields and the getters' values. */
   readonly classes: ReadonlySet<string>
-  /** Whether it lacks methods or functions. */
-  readonly lacksCode: boolean
+  /** Whether the value has functions or symbols, which are left out. */
+  readonly hasFunctions: boolean
 }
 
 interface Progress {
   readonly classes: Set<string>
-  lacksCode: boolean
+  hasFunctions: boolean
   values: number
+  /** The objects around the current value. */
+  readonly path: object[]
+  /** How many getters have led to it. */
+  getters: number
 }
 
 const depthMax = 500
+/** A getter may return a new instance of its own class, without end. */
+const gettersMax = 2
 /** A megabyte of JSON has no room for more. */
 const valuesMax = 1 << 19
 
 /** @throws {TxError} `invalid-option` for a cycle, or an object whose state is hidden. */
 export function copyOf(value: unknown): Copying {
-  const progress: Progress = { classes: new Set(), lacksCode: false, values: 0 }
-  const copy = encode(value, progress, 0)
-  return { copy, classes: progress.classes, lacksCode: progress.lacksCode }
+  const progress: Progress = {
+    classes: new Set(),
+    hasFunctions: false,
+    values: 0,
+    path: [],
+    getters: 0,
+  }
+  const copy = encode(value, progress)
+  return { copy, classes: progress.classes, hasFunctions: progress.hasFunctions }
 }
 
-function encode(value: unknown, progress: Progress, depth: number): StoredCopy {
-  if (depth > depthMax || ++progress.values > valuesMax) throw refusal('a cycle, or too large')
+function encode(value: unknown, progress: Progress): StoredCopy {
+  if (++progress.values > valuesMax || progress.path.length > depthMax) throw refusal('too large')
   const typed = (is: Type['is'], json?: unknown): StoredCopy => ({ value: json, type: { is } })
   if (value === undefined) return typed('undefined')
   if (typeof value === 'bigint') return typed('bigint', String(value))
   if (typeof value === 'number' && !Number.isFinite(value)) return typed('number', String(value))
   if (Object.is(value, -0)) return typed('-0', 0)
   if (typeof value === 'function' || typeof value === 'symbol') {
-    progress.lacksCode = true
-    progress.classes.add(value.constructor.name)
-    return typed('function')
+    progress.hasFunctions = true
+    return typed('undefined')
   }
   if (typeof value !== 'object' || value === null) return { value }
   if (value instanceof Date) return typed('date', value.toJSON())
@@ -64,22 +75,23 @@ function encode(value: unknown, progress: Progress, depth: number): StoredCopy {
     return 'toJSON' in value
       ? typed('buffer', { type: 'Buffer', data: [...value] })
       : typed('bytes', [...value])
-  const part = (one: unknown): StoredCopy => encode(one, progress, depth + 1)
-  if (Array.isArray(value)) return composed('json', Array.from(value, part))
-  if (value instanceof Map) return composed('map', Array.from(value, part))
-  if (value instanceof Set) return composed('set', Array.from(value, part))
-  return encodeObject(value, progress, part)
+  if (progress.path.includes(value)) throw refusal('a cycle')
+  progress.path.push(value)
+  try {
+    return encodeObject(value, progress)
+  } finally {
+    progress.path.pop()
+  }
 }
 
-function encodeObject(
-  object: object,
-  progress: Progress,
-  part: (value: unknown) => StoredCopy,
-): StoredCopy {
+function encodeObject(object: object, progress: Progress): StoredCopy {
+  const part = (one: unknown): StoredCopy => encode(one, progress)
+  if (Array.isArray(object)) return composed('json', Array.from(object, part))
+  if (object instanceof Map) return composed('map', Array.from(object, part))
+  if (object instanceof Set) return composed('set', Array.from(object, part))
   const prototypes = prototypesOf(object)
   const name = prototypes[0]?.constructor.name ?? 'Object'
   if ('toJSON' in object && typeof object.toJSON === 'function') {
-    progress.lacksCode = true
     progress.classes.add(name)
     return part(object.toJSON())
   }
@@ -96,12 +108,14 @@ function encodeObject(
   }
   for (const key of getters) {
     try {
-      fields.push([key, part(Reflect.get(object, key))])
+      if (++progress.getters > gettersMax) methods.push(key)
+      else fields.push([key, part(Reflect.get(object, key))])
     } catch {
       methods.push(key)
+    } finally {
+      progress.getters--
     }
   }
-  progress.lacksCode ||= methods.length > 0
   return composed('json', Object.fromEntries(fields), methods)
 }
 
@@ -132,24 +146,14 @@ function refusal(what: string): TxError {
   return new TxError('invalid-option', text)
 }
 
-/** Code that a copy lacks fails when it is used, and is never skipped silently. */
+/** A method that a copy lacks fails when it is used, and is never skipped silently. */
 const missing = (what: string) => (): never => {
   throw refusal(what)
 }
 
 const revivers: Readonly<
   Record<
-    | 'json'
-    | 'undefined'
-    | 'bigint'
-    | 'number'
-    | '-0'
-    | 'function'
-    | 'date'
-    | 'bytes'
-    | 'buffer'
-    | 'map'
-    | 'set',
+    'json' | 'undefined' | 'bigint' | 'number' | '-0' | 'date' | 'bytes' | 'buffer' | 'map' | 'set',
     (json: never) => unknown
   >
 > = {
@@ -158,7 +162,6 @@ const revivers: Readonly<
   bigint: BigInt,
   number: Number,
   '-0': () => -0,
-  function: () => missing('a function'),
   date: (text: string | null) => new Date(text ?? Number.NaN),
   bytes: (bytes: number[]) => Uint8Array.from(bytes),
   buffer: ({ data }: { data: number[] }) =>

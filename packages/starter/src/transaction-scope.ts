@@ -1,4 +1,7 @@
 import type { TransactionAttributes, Transactions } from '@lockstep/framework/transactions'
+import { LockError } from '@lockstep/lock'
+import type { Milliseconds } from '@lockstep/process'
+import { endsWithin } from '@lockstep/process/async'
 import { warnOnce } from '@lockstep/process/internal'
 import { enclosingBarrier } from '@lockstep/tx/internal'
 import { asyncVariable } from './async-variable.ts'
@@ -80,8 +83,23 @@ export class TransactionScopes {
       return result
     } catch (error) {
       if (scope.last?.length && undoes !== undefined && !undoes(error)) await end()
+      const stale = scope.last?.length ? await staleSnapshotIn(end()) : undefined
       scope.last = undefined
-      throw error
+      throw stale ?? error
     }
   }
+}
+
+/** A check may queue behind a statement of the failed work, and must not hold up its rollback. */
+const checkMs: Milliseconds = 5_000
+
+/** Work that has read stale rows may fail for a false reason, such as 'no money'. The fence has the true one. */
+async function staleSnapshotIn(checks: Promise<void>): Promise<LockError | undefined> {
+  let stale: LockError | undefined
+  const checked = checks.catch((error: unknown) => {
+    if (error instanceof LockError && error.kind === 'conflict' && error.cause === undefined)
+      stale = error
+  })
+  await endsWithin(checked, { timeoutMs: checkMs })
+  return stale
 }

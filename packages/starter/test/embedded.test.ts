@@ -1,9 +1,11 @@
 /** The starter on PGlite, which is slow to start, so all quick tests with a database share this file. */
 import { PGlite } from '@electric-sql/pglite'
 import { component } from '@lockstep/framework/ioc'
+import { ResponseEntity } from '@lockstep/framework/mvc'
 import { SqlSessionTemplate } from '@lockstep/framework/sql-session'
+import { transactional } from '@lockstep/framework/transactions'
 import { type Locks, memoryLocks } from '@lockstep/lock'
-import { Outbox } from '@lockstep/tx'
+import { Outbox, TxError } from '@lockstep/tx'
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { warnings } from '../../../test/warnings.ts'
@@ -138,7 +140,7 @@ describe('actions', () => {
   }
 
   test.for(modes)(
-    'in %s, later phases get the values as given, with what the try has filled in',
+    'in %s, later phases get the items that the try has removed, and the fields that it has assigned',
     async (mode) => {
       warnings()
       const order = () => ({
@@ -157,7 +159,7 @@ describe('actions', () => {
       })
       expect(await act(order())).toBe(result)
       await expect(run(() => act(order()).then(fail))).rejects.toBe(noMoney)
-      const phase = [{ ...order(), taken: [1, 2], id: 17 }, result]
+      const phase = [{ ...order(), taken: [1, 2], left: 0, id: 17 }, result]
       expect(later).toEqual(mode === 'saga' ? [phase, phase, phase] : [phase, phase])
     },
   )
@@ -173,10 +175,12 @@ describe('actions', () => {
         return 6
       }
     }
-    const reading = await actionOf('tcc', ({ total }: Line) => total)
-    await reading.act(new Line())
-    expect(JSON.stringify(reading.later)).toBe('[[{"count":3,"total":6},6]]')
-    expect(warned).toEqual([expect.stringContaining('instance of Line')])
+    const reading = await actionOf('tcc', (line: Line) => (line.count = line.total))
+    const given = new Line()
+    await reading.act(given)
+    expect(given.count).toBe(6)
+    expect(JSON.stringify(reading.later)).toBe('[[{"count":6,"total":6},6]]')
+    expect(warned).toContainEqual(/instance of Line/)
     const calling = await actionOf('tcc', (line: Line) => Number(line))
     await expect(calling.act(new Line())).rejects.toThrow('the method valueOf')
     expect(await (await actionOf('xa', (line: Line) => Number(line))).act(new Line())).toBe(6)
@@ -213,6 +217,23 @@ describe('actions', () => {
 
 describe('retries', () => {
   retriesHold(() => database)
+
+  test('a retried transaction keeps its first fingerprint, and a result must be plain data', async () => {
+    let attempts = 0
+    class Orders {
+      async place(order: { key: string; id?: number }) {
+        order.id = ++attempts
+        if (attempts === 1) throw new TxError('row-locked', 'a conflict')
+        return order.key === 'plain' ? order.id : new ResponseEntity(402)
+      }
+    }
+    idempotent.on(Orders, 'place', { key: ({ key }: { key: string }) => key })
+    transactional.on(Orders, 'place', { retries: 1 })
+    const { context } = await oneService(database, 'xa', [component(Orders)], { idempotency: {} })
+    const place = (key: string) => context.getBean(Orders).place({ key })
+    expect([await place('plain'), await place('plain')]).toEqual([2, 2])
+    await expect(place('instance')).rejects.toThrow('instance of ResponseEntity')
+  })
 
   test('what could have no effect is refused', async () => {
     class Orders {

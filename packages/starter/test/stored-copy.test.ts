@@ -43,10 +43,24 @@ test('a replica of 0.3.0 finds the JSON that it would have stored itself', () =>
   )
 })
 
-test('a cycle and hidden state are refused, and a function when it is called', () => {
+test('a cycle and hidden state are refused', () => {
   const cycle: unknown[] = []
   cycle.push(cycle)
   for (const value of [cycle, Promise.resolve(), /a/, new Float64Array(1), AbortSignal.abort()])
     expect(() => copyOf({ value })).toThrow('cannot be stored')
-  expect(afterRestart(() => 1)).toThrow('a function')
+})
+
+test('getters that lead back, or on for ever, are refused only when they are used', () => {
+  class Money {
+    cents = 5
+    get same() {
+      return this
+    }
+    get rounded() {
+      return new Money()
+    }
+  }
+  const copy = afterRestart(new Money()) as Money
+  expect(copy.rounded.cents).toBe(5)
+  expect(() => copy.same).toThrow('cannot be stored')
 })

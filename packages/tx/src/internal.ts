@@ -1,7 +1,7 @@
 /** Exports for Lockstep's own packages. They may change in any release. */
 export { enableUnlistedOnDemand } from './at/autocommit/unlisted-tables.ts'
-export { asGiven } from './core/as-given.ts'
 export { asciiJson } from './core/stored-value.ts'
+export { watchInput } from './core/watched-input.ts'
 export { isRowLocked, whenUnlocked } from './local/lock-wait.ts'
 export { createTable } from './local/port.ts'
 export { markAsTry } from './outbox/undecided-send.ts'

@@ -115,6 +115,14 @@ describe.skipIf(!kinds.every(hasServer)).for(kinds)('retries on %s', (kind) => {
           ? { ends: [undefined, undefined], runs: 4, paid: 4 }
           : { ends: ['conflict', 'conflict'], runs: 3, paid: 2 },
       )
+      const unseenRead = () => sql.withTransaction((own) => own.query('select id from till'))
+      const failing = service.run(() =>
+        unseenRead()
+          .then(() => withoutTransactions(add))
+          .then(add)
+          .then(fail),
+      )
+      await expect(failing).rejects.toThrow(kind === 'postgres' ? 'no money' : 'stale rows')
       await shop.update('update till set paid = 0')
       const work = () => service.value('select id from till').then(add)
       await Promise.all(

@@ -8,8 +8,8 @@ import {
 } from '@lockstep/process'
 import { backoffMs, type BackoffOptions, messageOf } from '@lockstep/process/async'
 import { jitterOf } from '../core/jitter.ts'
-import { asGiven } from '../core/as-given.ts'
 import { asStored } from '../core/stored-value.ts'
+import { watchInput } from '../core/watched-input.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
 import type { PlannedStep, StepCall } from './planned-step.ts'
 import type { SagaRules } from './rules.ts'
@@ -41,8 +41,8 @@ export class SagaRun {
   /** The steps that may have had an effect. */
   readonly #begun: Set<string>
   /** The steps whose result is durable. The log shows a result before that. */
-  /** The input that each step has begun with, as JSON. */
-  readonly #inputs = new Map<string, string>()
+  /** The input for the retries and the compensation of each step that has begun. */
+  readonly #inputs = new Map<string, () => unknown>()
   readonly #done: Set<string>
   /** Results that the log refused. The compensation gets them, unless a crash comes first. */
   readonly #unstored = new Map<string, unknown>()
@@ -215,9 +215,9 @@ export class SagaRun {
 
   #callOf({ name }: PlannedStep, { signal }: Cancellation): StepCall {
     const { input: shared, results } = this.#context.log.saga(this.#id)
-    const given = this.#inputs.get(name)
-    if (given === undefined) this.#inputs.set(name, JSON.stringify(shared ?? null))
-    const input = given === undefined ? shared : asGiven(name, JSON.parse(given), shared)
+    const restored = this.#inputs.get(name)
+    if (restored === undefined) this.#inputs.set(name, watchInput(name, shared))
+    const input = restored === undefined ? shared : restored()
     return { key: `${this.#id}/${name}`, input, results, signal }
   }
 

@@ -10,10 +10,10 @@
  */
 import type { AbortSignal, Milliseconds } from '@lockstep/process'
 import { withoutTransactions } from '@lockstep/process/internal'
-import { asGiven } from '../core/as-given.ts'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import { asStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
+import { watchInput } from '../core/watched-input.ts'
 import type { AnyAction, TccActions } from './action.ts'
 import type { Fence, FenceChange, Fences, TriedCall } from './fence.ts'
 import { soundTccRules, type TccRules } from './rules.ts'
@@ -68,9 +68,9 @@ export class TccParticipant<Session> {
         throw new TxError('suspended', text)
       }
       if (handling === 'repeat') return { value: fence.calls[request.number - 1]?.result }
-      const own = asStored(given)
-      const result = asStored(await action.try(session, own as never, signal))
-      const input = asGiven(request.action, given, own)
+      const restored = watchInput(request.action, given)
+      const result = asStored(await action.try(session, given as never, signal))
+      const input = restored()
       const calls = [...fence.calls, { action: request.action, input, result }]
       checkLength(calls)
       return { value: result, fence: { state: fence.state, calls } }

@@ -104,6 +104,7 @@ const writesOn = (server: Server) => [
 ]
 
 const reads = [
+  "select trim(leading '0' from '007') as code",
   'select * from offer order by id',
   'select * from offer where id = #{id}',
   'select count(*) as taken from coupon',
