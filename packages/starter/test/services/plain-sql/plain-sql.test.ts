@@ -8,7 +8,7 @@ import { hasServer, startServer } from '@lockstep/servers'
 import fc from 'fast-check'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { newDatabase } from '../two-services.ts'
-import { type Case, casesOn, type Method, type Server, tablesOn } from './methods.ts'
+import { type Case, casesOn, isCompensated, type Method, type Server, tablesOn } from './methods.ts'
 import { connect, type Plain, resetRows, rowsIn, runPlainly } from './oracle.ts'
 import type { MethodOutcome, Outcome } from './outcome.ts'
 import { businessError, type Call, startSubject } from './subject.ts'
@@ -31,9 +31,23 @@ function mayBeRefused({ method, error }: Call, given: Case) {
   )
 }
 
-function outcomeOf(call: Call, given: Case): MethodOutcome {
+/**
+ * As with Seata's `@GlobalLock`, another mode in MySQL meets the global lock of a row that it has changed at its local
+ * commit. A method that fails before that has only to change nothing.
+ */
+function missesLockCheck({ method, results }: Call, given: Case, server: Server) {
+  const isBesideAt = method === given.second && given.first.mode === 'at' && given.lock !== 'shared'
+  const hasChanged = results.some((one) => typeof one === 'number' && one > 0)
+  const commitsLocally =
+    results.length === method.steps.length &&
+    (method.ends === 'commits' || (method.ends === 'caller throws' && isCompensated(method)))
+  return server === 'mariadb' && isBesideAt && method.mode !== 'at' && hasChanged && !commitsLocally
+}
+
+function outcomeOf(call: Call, given: Case, server: Server): MethodOutcome {
   const { results, error } = call
   if (error === undefined) return { results, end: 'committed' }
+  if (missesLockCheck(call, given, server)) return { results, end: 'refused' }
   if (causesOf(error).includes(businessError as object)) return { results, end: 'rolled back' }
   const duplicate = causesOf(error).find(({ code }) => code === 'ER_DUP_ENTRY' || code === '23505')
   return {
@@ -107,10 +121,10 @@ describe.skipIf(!kinds.every(hasServer)).for(kinds)('on %s', (kind) => {
       await resetRows(admin)
       const { calls, overlap } = await subject.run(given)
       await untilPhaseTwoEnds(admin)
-      const methods = calls.map((call) => outcomeOf(call, given))
+      const methods = calls.map((call) => outcomeOf(call, given, kind))
       const found = { methods, rows: await rowsIn(admin) }
       const [first = given.first, second] = calls.map((call) =>
-        asRun(call.method, outcomeOf(call, given)),
+        asRun(call.method, outcomeOf(call, given, kind)),
       )
       const actual = comparable(found, found, given)
       let expected
