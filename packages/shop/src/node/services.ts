@@ -1,5 +1,6 @@
 /** Wires each service to its servers. */
 import { join } from 'node:path'
+import { type SqlDriver, sqlDriver } from '@lockstep/drivers'
 import { ApplicationContext, type Configuration } from '@lockstep/framework/ioc'
 import { webServer } from '@lockstep/framework/node'
 import { distributedService, type DistributedServiceOptions } from '@lockstep/starter'
@@ -15,23 +16,18 @@ import { stockService, stockTables } from './stock.ts'
 type Own = Omit<DistributedServiceOptions, 'database'>
 
 /** Only AT changes the schema, and needs rights for that. After a change of mode, its last branches must still end. */
-async function needsAt(
-  { mode, only = 'orders', database: url }: Settings,
-  database: object,
-): Promise<boolean> {
+async function needsAt({ mode, only = 'orders' }: Settings, driver: SqlDriver): Promise<boolean> {
   if (mode === 'at' || (mode === undefined && only !== 'orders')) return true
-  const undoLog = url?.startsWith('mysql') ? 'lockstep_change' : 'lockstep.change'
-  return await (database as { query(sql: string): Promise<unknown> })
-    .query(`select 1 from ${undoLog} where false`)
-    .then(
-      () => true,
-      () => false,
-    )
+  const undoLog = driver.dialect === 'mysql' ? 'lockstep_change' : 'lockstep.change'
+  return await driver.query(`select 1 from ${undoLog} where false`).then(
+    () => true,
+    () => false,
+  )
 }
 
 async function service(settings: Settings, own: Own, beans: Configuration) {
   const database = await openDatabase(settings.database, own.name)
-  const modes: Own['modes'] = (await needsAt(settings, database))
+  const modes: Own['modes'] = (await needsAt(settings, sqlDriver(database)))
     ? ['xa', 'at', 'tcc', 'saga']
     : ['xa', 'tcc', 'saga']
   return new ApplicationContext({
