@@ -46,20 +46,19 @@ export function connectionStateHolds(database: LivingDatabase): void {
       await expect(commit(insert, `select ${call}`)).rejects.toMatchObject({ code: 'cannot-undo' })
     })
 
-    test.runIf(database.dialect === 'mysql')(
-      'each keeps its variables and named locks',
-      async () => {
-        const use = (buyer: number) =>
-          commit(
-            `select get_lock('b${buyer}', 0)`,
-            `select @buyer := ${buyer}`,
-            'insert into purchase (buyer) values (@buyer)',
-            `select @buyer as buyer, release_lock('b${buyer}') as held`,
-          )
-        expect(await Promise.all(buyers.map(use))).toEqual(
-          buyers.map((buyer) => [{ buyer, held: 1 }]),
+    if (database.dialect !== 'mysql') return
+
+    test('each keeps its variables and named locks', async () => {
+      const use = (buyer: number) =>
+        commit(
+          `select get_lock('b${buyer}', 0)`,
+          `select @buyer := ${buyer}`,
+          'insert into purchase (buyer) values (@buyer)',
+          `select @buyer as buyer, release_lock('b${buyer}') as held`,
         )
-      },
-    )
+      expect(await Promise.all(buyers.map(use))).toEqual(
+        buyers.map((buyer) => [{ buyer, held: 1 }]),
+      )
+    })
   })
 }

@@ -62,19 +62,19 @@ export function everydayStatementsHold(database: LivingDatabase): void {
       expect(await outcomeOf(sql)).toBe('done')
     })
 
-    test.runIf(isMysql).each(['state = 1', 'state in (1, 3)', 'state + 0 = {1}'])(
+    if (!isMysql) return
+
+    test.each(['state = 1', 'state in (1, 3)', 'state + 0 = {1}'])(
       "%s finds an enum's value",
       async (filter) => {
         expect(await outcomeOf(`update job set tries = 1 where ${filter}`)).toBe('row-locked')
       },
     )
 
-    test
-      .runIf(isMysql)
-      .each([
-        'set @state = (select state from job where id = 1 for update)',
-        "insert into job (id, state) values (1, 'run') on duplicate key update tries = 5",
-      ])('in another mode, %s gives no result', async (sql) => {
+    test.each([
+      'set @state = (select state from job where id = 1 for update)',
+      "insert into job (id, state) values (1, 'run') on duplicate key update tries = 5",
+    ])('in another mode, %s gives no result', async (sql) => {
       const reading = transactionsOf<Session>(database.driver()).transaction(60_000, (session) =>
         session.query(sql).then(() => expect.unreachable()),
       )
