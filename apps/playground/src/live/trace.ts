@@ -135,7 +135,8 @@ export class LiveTrace {
       remember(this.#sent, key, row)
     } else if (endsMessage(event)) {
       cause = this.#sent.get(key) ?? -1
-      this.#sent.delete(key)
+      // A client reports its timeout as a drop, but a slow node may still get the request.
+      if (event.kind === 'deliver' || this.#reporting.has(source.id)) this.#sent.delete(key)
     }
     if (event.row >= 0) remember(source.rows, event.row, row)
     const { kind, node, peer, name, value, data } = event

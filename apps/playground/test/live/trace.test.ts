@@ -182,3 +182,16 @@ describe('the merged trace of several processes', () => {
     expect(rows.map(({ kind }) => kind)).toEqual(['send', 'deliver'])
   })
 })
+
+test('a request that arrives after its client has timed out keeps its cause', () => {
+  const causes: number[] = []
+  const late = new LiveTrace(0, ({ cause }) => void causes.push(cause))
+  const request = { node: 'c1', peer: 'n1', name: 'put', value: 1, row: -1, cause: -1 }
+  late.add('c1', [
+    { ...request, at: 1, kind: 'send' },
+    { ...request, at: 2, kind: 'drop', data: 1 },
+  ])
+  late.add('n1', [{ ...request, at: 3, kind: 'deliver', node: 'n1', peer: 'c1' }])
+  late.flush(4)
+  expect(causes).toEqual([-1, 0, 0])
+})
