@@ -123,7 +123,7 @@ export interface Engine {
   foreignKeysTo(run: Statement, table: string): Promise<readonly ForeignKeyColumn[]>
   /** An expression that changes with the table's columns and triggers. */
   fingerprint(table: string): string
-  /** A text that changes when a foreign key may have changed. */
+  /** A string that changes when a foreign key may have changed. */
   keysVersion(run: Statement): Promise<string>
   /** Keeps migrations of a table out until the local transaction ends. The name is quoted. */
   lockSchema?(run: Statement, table: string): Promise<unknown>

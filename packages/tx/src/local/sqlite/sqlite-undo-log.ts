@@ -68,7 +68,7 @@ async function shapeOf(connection: SqlConnection, name: string): Promise<Shape |
   }
 }
 
-/** A cast gives an affinity, by which `id = '1'` finds the number 1. A text's literal is a cast, and `+` removes its affinity. */
+/** A cast gives an affinity, by which `id = '1'` finds the number 1. A string's literal is a cast, and `+` removes its affinity. */
 function withAffinity(literal: string, type: string): string {
   if (/char|clob|text/i.test(type)) return literal
   const isNumeric = /^[-\d]/.test(literal) && !/^$|blob|any/i.test(type)
