@@ -21,6 +21,7 @@ import type { Deployment } from './deployment/deploy.ts'
 import { english } from './english.ts'
 import { knobs } from './knobs.ts'
 import { type LabOp, type LabValue, leasedPrefix } from './judges.ts'
+import { awaitEndOfLeases, drawnTtlMsMax } from './lease-expiry.ts'
 import { reportFailure } from './operation-reports.ts'
 import type { TextbookSettings } from './textbook/settings.ts'
 
@@ -189,32 +190,8 @@ function connect(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>): StoreConnect
   )
 }
 
-async function awaitEndOfLeases(
-  { scenario, port, record }: ClientSeat<RaftLabConfig, LabOp, LabValue>,
-  client: TryStoreClient,
-): Promise<void> {
-  const id = record.invoke({ type: 'leases-end' })
-  const until = port.elapsed() + scenario.work.timeoutMs + drawnTtlMsMax
-  while (port.elapsed() < until) {
-    const outcome = await client.operate({ type: 'leases' })
-    // If this request is too large, so is every lease grant.
-    const areNone =
-      outcome.type === 'ok'
-        ? outcome.value.leases.length === 0
-        : outcome.type === 'failed' && outcome.code === 'too-large'
-    if (areNone) return record.ok(id, { type: 'leases', revision: 0, leases: [] })
-    await port.sleep(leasesPauseMs)
-  }
-  const fact = { say: 'why-leases-left' }
-  record.fail(id, english.say(fact), fact)
-}
-
-/** The longest TTL in a generated workload. A user may grant a lease that outlives the run. */
-const drawnTtlMsMax = 1500
 /** How long a node holds a watcher's long poll. */
 const watchWaitMs = 200
-/** The pause before a client asks again whether there are leases. */
-const leasesPauseMs = 200
 
 interface GeneratorState {
   readonly index: number
