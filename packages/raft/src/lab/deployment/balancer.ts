@@ -1,4 +1,5 @@
 import type { Message, Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
+import { PortDecorator } from '@lockstep/sim/internal'
 import type { ClientReply } from '../../core/messages.ts'
 import { forwardedTypes, leaderRefusals } from './forwarding.ts'
 
@@ -21,9 +22,7 @@ const pauseMs = 20
  * it asks the next one too. The first response counts, so a slow cluster is not taken for a dead one. A member that
  * has failed is probed in the background, and used again once it knows a leader.
  */
-export class Balancer implements Port {
-  readonly id: NodeId
-  readonly #port: Port
+export class Balancer extends PortDecorator {
   readonly #options: BalancerOptions
   /** The members that have failed, and from when each may be probed. */
   readonly #failed = new Map<NodeId, Milliseconds>()
@@ -31,37 +30,16 @@ export class Balancer implements Port {
   readonly #latencies = new Map<string, Milliseconds>()
 
   constructor(port: Port, options: BalancerOptions) {
-    this.id = port.id
-    this.#port = port
+    super(port)
     this.#options = options
-  }
-
-  get isClosed(): boolean {
-    return this.#port.isClosed === true
-  }
-
-  wall(): Milliseconds {
-    return this.#port.wall()
-  }
-
-  elapsed(): Milliseconds {
-    return this.#port.elapsed()
-  }
-
-  random(label: string): number {
-    return this.#port.random(label)
-  }
-
-  sleep(after: Milliseconds): Promise<void> {
-    return this.#port.sleep(after)
   }
 
   async call(to: NodeId, request: Message, timeout: Milliseconds): Promise<Reply | undefined> {
     const { members, forwards, attemptTimeoutMs } = this.#options
-    if (!forwards && request.type !== 'ClientRead') return this.#port.call(to, request, timeout)
+    if (!forwards && request.type !== 'ClientRead') return this.inner.call(to, request, timeout)
     if (!forwardedTypes.includes(request.type)) {
       const waitMs = request.type === 'Watch' ? Number(Reflect.get(request, 'waitMs')) : 0
-      return this.#port.call(to, request, Math.min(timeout, waitMs + attemptTimeoutMs))
+      return this.inner.call(to, request, Math.min(timeout, waitMs + attemptTimeoutMs))
     }
     const deadline = this.elapsed() + timeout
     const replies: Reply[] = []
@@ -105,7 +83,7 @@ export class Balancer implements Port {
   /** Resolves with `undefined` if the member is silent, or refuses. */
   async #ask(member: NodeId, request: Message, deadline: Milliseconds): Promise<Reply | undefined> {
     const sentAt = this.elapsed()
-    const reply = await this.#port.call(member, request, deadline - sentAt)
+    const reply = await this.inner.call(member, request, deadline - sentAt)
     if (reply === undefined || leaderRefusals.includes(resultTypeOf(reply))) return undefined
     this.#failed.delete(member)
     this.#latencies.set(request.type, this.elapsed() - sentAt)
@@ -116,7 +94,7 @@ export class Balancer implements Port {
     const { attemptTimeoutMs } = this.#options
     if ((this.#failed.get(member) ?? 0) > this.elapsed()) return
     this.#failed.set(member, this.elapsed() + attemptTimeoutMs)
-    const reply = await this.#port.call(member, { type: 'Members' }, attemptTimeoutMs)
+    const reply = await this.inner.call(member, { type: 'Members' }, attemptTimeoutMs)
     const result = (reply as ClientReply | undefined)?.result
     const hasLeader = result?.type === 'not-leader' ? result.leader !== null : result !== undefined
     if (hasLeader) this.#failed.delete(member)

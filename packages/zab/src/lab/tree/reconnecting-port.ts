@@ -1,5 +1,6 @@
 import type { Message, Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
 import { inTurn } from '@lockstep/process/replication'
+import { PortDecorator } from '@lockstep/sim/internal'
 import { asTreeReply } from '../../tree/client/reply.ts'
 import type { TreeReply } from '../../tree/messages.ts'
 
@@ -12,9 +13,7 @@ const reconnectMs = 1_000
  * Its connect string has the nearest servers. Only while none of those can be reached does it take the next
  * farther ones. A server without a leader closes its connections, as ZooKeeper does.
  */
-export class ReconnectingPort implements Port {
-  readonly id: NodeId
-  readonly #port: Port
+export class ReconnectingPort extends PortDecorator {
   readonly #groups: readonly (readonly NodeId[])[]
   readonly #sessionTimeoutMs: Milliseconds
   #group = 0
@@ -26,35 +25,14 @@ export class ReconnectingPort implements Port {
 
   /** `groups` has the servers by their distance. The client shuffles them, but for the one with which it begins. */
   constructor(port: Port, groups: readonly (readonly NodeId[])[], sessionTimeoutMs: Milliseconds) {
-    this.id = port.id
-    this.#port = port
+    super(port)
     this.#groups = groups.map(([first = '', ...others]) => [first, ...shuffled(others, port)])
     this.#sessionTimeoutMs = sessionTimeoutMs
   }
 
-  get isClosed(): boolean {
-    return this.#port.isClosed === true
-  }
-
-  wall(): Milliseconds {
-    return this.#port.wall()
-  }
-
-  elapsed(): Milliseconds {
-    return this.#port.elapsed()
-  }
-
-  random(label: string): number {
-    return this.#port.random(label)
-  }
-
-  sleep(after: Milliseconds): Promise<void> {
-    return this.#port.sleep(after)
-  }
-
   async call(_to: NodeId, request: Message, timeout: Milliseconds): Promise<Reply | undefined> {
     if (request.type === 'TreeConnect') return this.#connect(request)
-    const reply = asTreeReply(await this.#port.call(this.#server, request, timeout))
+    const reply = asTreeReply(await this.inner.call(this.#server, request, timeout))
     if (reply?.result?.type !== 'refused' || reply.result.code !== 'not-serving') return reply
     const closed: TreeReply = { ...reply, result: { type: 'refused', code: 'not-connected' } }
     return closed
@@ -82,7 +60,7 @@ export class ReconnectingPort implements Port {
     }
     this.#hasTried = true
     const connectTimeoutMs = this.#sessionTimeoutMs / this.#groups.flat().length
-    const reply = asTreeReply(await this.#port.call(this.#server, request, connectTimeoutMs))
+    const reply = asTreeReply(await this.inner.call(this.#server, request, connectTimeoutMs))
     this.#unreachable = reply === undefined ? this.#unreachable + 1 : 0
     if (reply?.result?.type === 'ok') this.#attempts = 0
     return reply
