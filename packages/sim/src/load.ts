@@ -3,7 +3,7 @@ import { type Milliseconds, type NodeId, worded } from '@lockstep/process'
 import type { Draw, Lab } from './lab/lab.ts'
 import type { Client, PlannedOperation, Server } from './lab/participant.ts'
 import { nearestFirst } from './proximity.ts'
-import type { Load, ResolvedScenario } from './scenario.ts'
+import type { Load, ResolvedScenario, Scenario } from './scenario.ts'
 import { ScenarioError } from './scenario-error.ts'
 import { seededDraw } from './write-out.ts'
 
@@ -39,7 +39,7 @@ export function loadClients<Config, Op, Value>(
     planned[index % load.clients]?.push([times[index] as number, op])
   }
   const loop = load.perSecond === undefined ? 'closed' : 'open'
-  const overlaps = loop === 'open' && load.pooled !== true && lab.form?.overlaps === true
+  const overlaps = arrivalsOverlap(lab, scenario)
   return ids.map((id, index) => ({
     id,
     is: 'client',
@@ -47,6 +47,20 @@ export function loadClients<Config, Op, Value>(
     loop,
     ...(overlaps && { overlaps }),
   }))
+}
+
+/** Whether a scenario has an open loop that sends each arrival at once, without a pool. */
+export function arrivalsOverlap<Config, Op, Value>(
+  { form }: Lab<Config, Op, Value>,
+  { load, pooled }: Pick<Scenario, 'load' | 'pooled'>,
+): boolean {
+  return load?.perSecond !== undefined && pooled === false && form?.overlaps === true
+}
+
+/** The scenario with another load. An open loop that it did not have before gets no pool, unless it asks for one. */
+export function withLoad(scenario: Scenario, load: Load): Scenario {
+  const isOpened = scenario.load?.perSecond === undefined && load.perSecond !== undefined
+  return { ...scenario, load, ...(isOpened && { pooled: scenario.pooled ?? false }) }
 }
 
 /** How many operations a load plans for each millisecond. */

@@ -166,7 +166,6 @@ function loadSchema(lab: Lab): v.GenericSchema {
     fromMs: duration,
     thinkMs: v.optional(v.pipe(duration, v.minValue(1))),
     perSecond: v.optional(v.pipe(v.number(), v.minValue(0.1), v.maxValue(operationsMax))),
-    pooled: v.optional(v.boolean()),
     servers: v.optional(v.picklist(['nearest', 'any'])),
     mix: v.optional(v.strictObject(parameters(mixOf(lab)))),
   })
@@ -202,6 +201,7 @@ function schema(lab: Lab): v.GenericSchema {
     sites: v.optional(sites),
     defaultSite: v.optional(siteName),
     leaderSite: v.optional(siteName),
+    pooled: v.optional(v.boolean()),
     links: v.optional(v.pipe(v.array(link), v.maxLength(sitesMax ** 2))),
     load: v.optional(loadSchema(lab)),
     work: v.lazy((input) => (isObject(input) && 'script' in input ? scripted : drawn)),

@@ -68,14 +68,8 @@ export interface Load {
   readonly fromMs: Milliseconds
   /** A closed loop: the mean pause of a client between a response and its next request. */
   readonly thinkMs?: Milliseconds
-  /** An open loop: the mean rate of arrivals, which the clients take in turn and send at once. */
+  /** An open loop: the mean rate of arrivals, which the clients take in turn. Latency counts from the arrival. */
   readonly perSecond?: number
-  /**
-   * Whether the clients of an open loop are a pool, in which each has one request in flight. Latency then includes
-   * the wait for a busy client, and a request that has waited for the whole timeout is never sent. A lab
-   * whose form lacks `overlaps` always has a pool.
-   */
-  readonly pooled?: boolean
   /** Whether a client prefers the `nearest` servers, which is the default, or `any`, wherever they are. */
   readonly servers?: 'nearest' | 'any'
   /** The lab's parameters for the operations, such as `writeShare`. */
@@ -193,6 +187,14 @@ export interface Scenario<Config = object, Op = unknown> {
   readonly links?: readonly SiteLink[]
   readonly work: GeneratedWork | ScriptedWork<Op>
   readonly load?: Load
+  /**
+   * Whether the clients of an open loop are a pool, in which each has one request in flight. Latency then includes
+   * the wait for a busy client, and a request that has waited for the whole timeout is never sent.
+   *
+   * A new experiment says `false`, whatever load it is given. The default is `true`, which the scenarios of 0.3.0
+   * rely on. A lab whose form lacks `overlaps` always has a pool.
+   */
+  readonly pooled?: boolean
   /** Whether messages and writes are encoded as in a live host. By default they are passed by reference. */
   readonly encodes?: boolean
   /** The playground user's operations, with their earliest start times. Their client is `you`. */

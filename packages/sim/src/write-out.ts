@@ -71,7 +71,7 @@ function withDefaults<Config, Op, Value>(
   draw: Draw,
 ): ResolvedScenario<Config, Op> {
   const { faults, work, guide, schedule, sites, links, load, finalReadsMs } = scenario
-  const { like, defaultSite, leaderSite } = scenario
+  const { like, defaultSite, leaderSite, pooled } = scenario
   const isSwarmed = isProfile(faults) && faults.settings
   const drawn: GeneratedSettings<Config> = isSwarmed
     ? lab.settings((label) => draw(`settings/${label}`), scenario.config)
@@ -98,6 +98,7 @@ function withDefaults<Config, Op, Value>(
     ...(links && { links }),
     work: isScripted(work) ? work : { script: [], timeoutMs: work.timeoutMs },
     ...(load && { load }),
+    ...(pooled !== undefined && { pooled }),
     ...(encodes ? { encodes } : {}),
     hand: scenario.hand ?? [],
     faults: isProfile(faults) ? [] : faults,

@@ -16,6 +16,7 @@ import {
   siteTarget,
   withFault,
   withFittingFaults,
+  withLoad,
   withNames,
   withNewSite,
   withPlaced,
@@ -75,7 +76,7 @@ function withEdit(lab: Lab, scenario: Scenario, edit: Exclude<Edit, { do: 'set' 
       return { ...scenario, flaws: others.length < flaws.length ? others : [...flaws, edit.name] }
     }
     case 'load':
-      return withLoad(lab, scenario, edit.loop)
+      return withLoop(lab, scenario, edit.loop)
     case 'add-site':
       return withNewSite(lab, scenario, nextSiteName(scenario))
     case 'remove-site':
@@ -89,17 +90,14 @@ function withEdit(lab: Lab, scenario: Scenario, edit: Exclude<Edit, { do: 'set' 
   }
 }
 
-function withLoad(lab: Lab, scenario: Scenario, loop: 'closed' | 'open' | 'none'): Scenario {
+function withLoop(lab: Lab, scenario: Scenario, loop: 'closed' | 'open' | 'none'): Scenario {
   const { load, ...without } = scenario
   if (loop === 'none') return without
-  const usual = { ...loadFor(scenario), ...lab.form?.blank?.load }
+  const { perSecond: _rate, ...usual } = { ...loadFor(scenario), ...lab.form?.blank?.load }
   const { fromMs } = load ?? loadFor(scenario)
   const mix = load?.mix ?? usual.mix
   const common = { fromMs, ...(mix && { mix }), ...(load?.servers && { servers: load.servers }) }
-  return {
-    ...without,
-    load: loop === 'open' ? { ...openLoop, ...common } : { ...usual, ...common },
-  }
+  return withLoad(scenario, { ...(loop === 'open' ? openLoop : usual), ...common })
 }
 
 function nextSiteName({ sites = { east: [] } }: Scenario): string {

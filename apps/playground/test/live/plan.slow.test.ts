@@ -141,6 +141,7 @@ test('a lost machine and arrivals without a pool are listed, and the default sit
     sites: { west: ['n3'], east: [] },
     defaultSite: 'east',
     load: { clients: 2, fromMs: 0, perSecond: 10 },
+    pooled: false,
     faults: [true, false].map((silent) => ({ do: 'crash', node: 'n1', at: 100, silent })),
   })
   expect(adjustments.filter(({ type }) => type === 'fault' || type === 'pooled')).toMatchObject([

@@ -3,6 +3,7 @@ import { inLab, withFault, withOperation } from '@lockstep/sim/internal'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { labNamed, labs } from '../../src/areas.ts'
+import { edited } from '../../src/session/edits.ts'
 import { Page } from './page.ts'
 
 /** A short new experiment. */
@@ -81,6 +82,13 @@ describe.each(labs.map((lab) => [lab.name, lab]))('the lab %s', (name, lab) => {
     }
     const offered = settingsOf(unconditional, blankScenario(lab)).map((one) => one.name)
     expect(offered).toEqual(expect.arrayContaining(lab.form.settings.map((one) => one.name)))
+  })
+
+  test.each(['closed', 'open'])('takes a load with a loop that is %s', async (loop) => {
+    const { scenario } = edited(lab, brief(lab), { do: 'load', loop })
+    const { total, pool } = figuresOf(lab, await run(lab, scenario))
+    expect(total.answered).toBeGreaterThan(0)
+    expect(pool).toBeUndefined()
   })
 
   test('runs the same when each setting is set to the value that the form shows', async () => {

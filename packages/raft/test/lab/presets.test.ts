@@ -131,8 +131,8 @@ test.each([
   [false, 2],
   [true, 'more'],
 ])('arrivals wait for a client only in a pool: %s', async (pooled, expected) => {
-  const load = { clients: 3, fromMs: 1_000, perSecond: 40, pooled }
-  const trips = roundTrips(await experiment({}, { ...threeSites, load }), 'c2', 'put')
+  const load = { clients: 3, fromMs: 1_000, perSecond: 40 }
+  const trips = roundTrips(await experiment({}, { ...threeSites, load, pooled }), 'c2', 'put')
   expect(trips > 5 ? 'more' : trips).toBe(expected)
 })
 

@@ -45,12 +45,12 @@ function declaredField(
   lab: Lab,
   declaration: SettingDeclaration,
   all: readonly Field[],
-  { config, nodes }: ResolvedScenario,
+  { config, nodes, load }: ResolvedScenario,
 ): Field | undefined {
   const { name, label, isServers, values, limits, isInteger, isPart, choices, unit } = declaration
   const field = derivedField(lab, declaration, config) ?? scaledField(declaration, all)
-  if (field === undefined) return undefined
   const section = name.startsWith('load.') ? 'load' : 'settings'
+  if (field === undefined || (section === 'load' && load === undefined)) return undefined
   const hasOptions = (isPart === true || choices !== undefined) && field.options === undefined
   return {
     ...field,

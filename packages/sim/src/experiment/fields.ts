@@ -1,7 +1,7 @@
 /** Every setting of a scenario, with the function that changes it. */
 import { withField } from '../lab/knob.ts'
 import type { Lab } from '../lab/lab.ts'
-import { mixOf } from '../load.ts'
+import { mixOf, withLoad } from '../load.ts'
 import type { Load, Scenario } from '../scenario.ts'
 import { clientsMax, nodesMax } from '../scenario-parse.ts'
 import { isProfile, isScripted, writeOut } from '../write-out.ts'
@@ -18,7 +18,7 @@ const common: readonly (readonly [path: string, Section, label: string, Limits])
   ['load.clients', 'load', 'Clients', count(1, clientsMax)],
   ['load.thinkMs', 'load', 'Pause between requests', duration(1)],
   ['load.perSecond', 'load', 'Arrivals per second', { type: 'number', min: 0.1, max: 100_000 }],
-  ['load.pooled', 'load', 'Arrivals wait for a free client', { type: 'boolean' }],
+  ['pooled', 'load', 'Arrivals wait for a free client', { type: 'boolean' }],
   ['load.fromMs', 'more', 'Start of the load', duration(0)],
   ['work.clients', 'load', 'Clients of the drawn work', count(1, clientsMax)],
   ['work.operations', 'load', 'Drawn operations', count(0, 100_000)],
@@ -54,7 +54,7 @@ export function fieldsOf(lab: Lab, scenario: Scenario): readonly Field[] {
       const field = { ...pathField(path, given, limits), section, label }
       if (path === 'nodes') return [{ ...field, values: [3, 5, 7] }]
       if (path in otherLoop && scenario.load !== undefined) return [loopField(field)]
-      if (path === 'load.pooled') return scenario.load ? [poolField(lab, field, scenario.load)] : []
+      if (path === 'pooled') return scenario.load ? [poolField(lab, field, scenario)] : []
       return field.value === null ? [] : [path === 'healMs' ? durationField(field) : field]
     }),
     ...parameterFields(lab, scenario),
@@ -92,16 +92,21 @@ const otherLoop: Readonly<Record<string, string>> = {
 
 /** Setting the pause or the rate also chooses between a closed and an open loop. */
 function loopField(field: Field): Field {
-  const other = ['load', otherLoop[field.name] ?? '']
+  const other = [otherLoop[field.name] ?? '']
   return {
     ...field,
     applies: field.value !== null,
-    set: (scenario, value) => withField(field.set(scenario, value), other, undefined) as Scenario,
+    set: (scenario, value) =>
+      withLoad(scenario, withField(field.set(scenario, value).load, other, undefined) as Load),
   }
 }
 
-function poolField({ form }: Lab, field: Field, { pooled = false, perSecond }: Load): Field {
-  return { ...field, value: pooled, applies: perSecond !== undefined && form?.overlaps === true }
+function poolField({ form }: Lab, field: Field, { pooled = true, load }: Scenario): Field {
+  return {
+    ...field,
+    value: pooled,
+    applies: load?.perSecond !== undefined && form?.overlaps === true,
+  }
 }
 
 function durationField(field: Field): Field {

@@ -4,6 +4,7 @@ import type { Run } from '../execution.ts'
 import type { Safeguard } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
 import { Speaker } from '../lab/speaker.ts'
+import { arrivalsOverlap } from '../load.ts'
 import { Sites } from '../sites.ts'
 import { type AnswerKind, answerKindsOf } from './answer-kinds.ts'
 import { breakdownOf, type SiteFigures } from './breakdown.ts'
@@ -107,7 +108,7 @@ export function figuresOf<Config, Op, Value>(
     sites: new Sites(scenario),
     reasons,
     safeguards: safeguardCounts(form?.safeguards, marks),
-    hasPool: load?.perSecond !== undefined && (load.pooled === true || form?.overlaps !== true),
+    hasPool: load?.perSecond !== undefined && !arrivalsOverlap(lab, scenario),
   })
 }
 

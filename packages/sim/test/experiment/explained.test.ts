@@ -167,7 +167,7 @@ test('a skipped fault and a full pool are noted', async () => {
   const notes = async (change) => notesOn(figuresOf(lab, await runOf(change))).map(({ say }) => say)
   const crash = { do: 'crash', node: 'n1', at: 500 }
   expect(await notes({ work: reads(10), faults: [crash, crash] })).toEqual(['figures.skipped'])
-  const load = (clients) => ({ load: { clients, fromMs: 0, perSecond: 400, pooled: true } })
+  const load = (clients) => ({ load: { clients, fromMs: 0, perSecond: 400 }, pooled: true })
   expect([await notes(load(1)), await notes(load(32))]).toEqual([['figures.pool'], []])
 })
 

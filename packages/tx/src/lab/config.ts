@@ -63,6 +63,11 @@ export interface TxLabConfig {
   readonly logAttemptMs?: Milliseconds
   /** The money in each account at the beginning, 100 by default. */
   readonly openingBalance?: number
+  /**
+   * The share of a load's transfers that lock the payer first, and can deadlock. The others lock their rows in one
+   * order. A new experiment says 0. The default is 1, which the scenarios of 0.3.0 rely on.
+   */
+  readonly unorderedShare?: number
   /** Seata's `client.rm.lock.retryInterval`. */
   readonly lockRetryMs?: Milliseconds
   /** Seata's `client.rm.lock.retryTimes`. */
@@ -103,6 +108,7 @@ export const txLabConfig: TxLabConfig = {
   logElectionMs: 150,
   logAttemptMs: 150,
   openingBalance,
+  unorderedShare: 1,
 }
 
 const between = (min: number, max: number) => v.pipe(v.number(), v.minValue(min), v.maxValue(max))
@@ -127,6 +133,7 @@ export const configSchema: v.GenericSchema = v.strictObject({
   logElectionMs: v.optional(between(10, 60_000)),
   logAttemptMs: v.optional(ms),
   openingBalance: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1e9))),
+  unorderedShare: v.optional(between(0, 1)),
   lockRetryMs: v.optional(ms),
   lockRetries: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1_000))),
   retryPeriodMs: v.optional(ms),

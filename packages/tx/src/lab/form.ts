@@ -59,7 +59,10 @@ const ofSeata: Declarations = [
   { name: 'callTimeoutMs', label: 'Timeout of a call to a service' },
 ]
 
+const unorderedLabel = 'Transfers that lock the payer first, and can deadlock'
+
 const rare: Declarations = [
+  { name: 'unorderedShare', label: unorderedLabel, isHidden: true },
   { name: 'openingBalance', label: 'Opening balance of an account' },
   { name: 'requestTimeoutMs', label: 'Timeout of a request to a database' },
   { name: 'idleMs', label: 'An idle branch is rolled back after' },
@@ -103,7 +106,7 @@ export const form: Form<TxLabConfig, TxOp, TxValue> = {
   name: 'Transactions',
   note: 'Each client asks one application. Only with a Raft log does it move to the one that coordinates.',
   // No load has enough operations to empty such an account.
-  blank: { config: { openingBalance: 1_000_000 } },
+  blank: { config: { openingBalance: 1_000_000, unorderedShare: 0 } },
   presets,
   settings: [
     ...servers.map((one) => ({ ...one, isServers: true })),
@@ -115,7 +118,7 @@ export const form: Form<TxLabConfig, TxOp, TxValue> = {
       limits: [1, accounts],
       isInteger: true,
     },
-    { name: 'load.unorderedShare', label: 'Transfers that lock the payer first, and can deadlock' },
+    { name: 'load.unorderedShare', label: unorderedLabel, factors: { unorderedShare: 1 } },
     { name: 'load.localShare', label: 'Transfers within one database' },
     ...rare.map((one) => ({ ...one, isRare: true })),
   ],

@@ -137,15 +137,17 @@ export function generateWork(
 }
 
 /** The parameters of a load. */
-export const loadMix: Readonly<Record<'accounts' | 'unorderedShare' | 'localShare', number>> = {
+export const loadMix: Readonly<Record<'accounts' | 'localShare', number>> = {
   accounts,
-  unorderedShare: 0,
   localShare: 0,
 }
 
 /** Moves one unit between east and west, or between two accounts of east, in either direction. */
-export function drawTransfer({ node: through, mix, draw }: LoadTurn): TxOp {
-  const { accounts: used, unorderedShare, localShare } = { ...loadMix, ...mix }
+export function drawTransfer(
+  { node: through, mix, draw }: LoadTurn,
+  { unorderedShare = 1 }: TxLabConfig,
+): TxOp {
+  const { accounts: used, localShare } = { ...loadMix, ...mix }
   const isForward = draw('direction') < 0.5
   const number = 1 + Math.floor(draw('account') * Math.min(accounts, used))
   const isOrdered = draw('order') >= unorderedShare

@@ -2,7 +2,7 @@
 import { serversOf } from '@lockstep/cluster'
 import type { TimedFault } from '@lockstep/process'
 import { type Lab, type ResolvedScenario, settingsOf } from '@lockstep/sim'
-import { faultReport } from '@lockstep/sim/internal'
+import { arrivalsOverlap, faultReport } from '@lockstep/sim/internal'
 import { gateways } from '../../node/gateways.ts'
 import type { FaultReason, LiveAdjustment, NamedSetting } from '../../session/live-plan-protocol.ts'
 import { ScenarioSpeech } from './speech.ts'
@@ -36,14 +36,12 @@ export function differencesOf(lab: Lab, planned: Planned): readonly LiveAdjustme
   const needed = new Set(serversOf(lab, given).map(({ id }) => id))
   const ids = serversOf(lab, built).flatMap(({ id }) => (needed.has(id) ? [] : [id]))
   const { links = [], faults, schedule = [], forced, finalReadsMs = [] } = given
-  const hasOverlaps =
-    given.load?.perSecond !== undefined && given.load.pooled !== true && lab.form?.overlaps === true
   const hasCrash = faults.some(({ do: what }) => ['crash', 'stop', 'lose-disk'].includes(what))
   return [
     ...only(factor > 1, { type: 'dilation', factor, hasGateway: gateways.has(lab.name) }),
     ...only(tight.length > 0, { type: 'tight', settings: tight.map(named) }),
     ...loadDifferences(given, played, named),
-    ...only(hasOverlaps, { type: 'pooled' }),
+    ...only(arrivalsOverlap(lab, given), { type: 'pooled' }),
     ...worldDifferences(given, named),
     ...only(
       links.some(({ loss = 0 }) => loss > 0),

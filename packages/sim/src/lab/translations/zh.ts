@@ -16,7 +16,7 @@ export const commonTranslationsZh: Sentences = {
   'choice.load.servers.nearest': '最近的服务器',
   'choice.load.servers.any': '任意服务器',
   'choice.like.lockstep': 'Lockstep 的库',
-  'setting.load.pooled': '请求排队等待空闲客户端',
+  'setting.pooled': '请求排队等待空闲客户端',
   'scenario.below': '小于 {limit} 的值（{why}）',
   'sim.too-early':
     '运行结束时，这些设置所需的恢复时间（最长 {ms} 毫秒）还没有过去，因此无法判定活性',
