@@ -61,6 +61,8 @@ export interface TxLabConfig {
   readonly logElectionMs?: Milliseconds
   /** The timeout of a request to one node of that log, 150 by default. */
   readonly logAttemptMs?: Milliseconds
+  /** The business logic between a transfer's last statement and its commit. 0 by default. */
+  readonly workMs?: Milliseconds
   /** The money in each account at the beginning, 100 by default. */
   readonly openingBalance?: number
   /**
@@ -104,6 +106,7 @@ export const txLabConfig: TxLabConfig = {
   leaseMs: 450,
   idleMs: 600,
   lockWaitMs: 0,
+  workMs: 0,
   requestTimeoutMs: defaultRequestTimeoutMs,
   logElectionMs: 150,
   logAttemptMs: 150,
@@ -127,6 +130,7 @@ export const configSchema: v.GenericSchema = v.strictObject({
   idleMs: v.optional(between(1, dayMs)),
   protocol: v.optional(v.picklist(['lockstep', 'seata', 'mysql'])),
   lockWaitMs: v.optional(between(0, dayMs)),
+  workMs: v.optional(between(0, 600_000)),
   globalLockWaitMs: v.optional(ms),
   patienceMs: v.optional(ms),
   requestTimeoutMs: v.optional(ms),
@@ -179,10 +183,11 @@ export function openingBalancesOf(config: TxLabConfig): readonly number[] {
 export function recoveryMs(config: TxLabConfig): Milliseconds {
   const { timeoutMs, recoverEveryMs, leaseMs, requestTimeoutMs = defaultRequestTimeoutMs } = config
   const { textbookTimeoutMs = 0, rmTimeoutMs = 0, retryPeriodMs = 0, textbook } = config
-  if (isSeata(config))
-    return (
-      Math.max(textbook === undefined ? timeoutMs : textbookTimeoutMs, rmTimeoutMs) + retryPeriodMs
-    )
+  if (isSeata(config)) {
+    const globalMs = textbook === undefined ? timeoutMs : textbookTimeoutMs
+    // A saga has no timeout, and waits for its business logic.
+    return Math.max(globalMs, rmTimeoutMs, config.workMs ?? 0) + retryPeriodMs
+  }
   return Math.max(timeoutMs, requestTimeoutMs) + recoverEveryMs + leaseMs
 }
 

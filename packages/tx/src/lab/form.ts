@@ -110,6 +110,12 @@ export const form: Form<TxLabConfig, TxOp, TxValue> = {
   presets,
   settings: [
     ...servers.map((one) => ({ ...one, isServers: true })),
+    {
+      name: 'workMs',
+      label: 'Business logic before the commit',
+      values: [0, 50, 200, 500],
+      applies: ({ textbook = 'seata' }) => textbook === 'seata',
+    },
     { name: 'timeoutMs', label: 'Transaction timeout' },
     { name: 'lockWaitMs', label: 'Wait for a row lock (0 fails at once)' },
     {

@@ -38,9 +38,9 @@ type NodeContext = Context<Message, SagaRecord, readonly UnfinishedSaga[]>
 
 /** Takes money from one bank and gives it to the other, at the same time. */
 function transferBy(port: ProcessPort, config: TxLabConfig): Saga<TransferInput> {
-  const { requestTimeoutMs = defaultRequestTimeoutMs } = config
+  const { requestTimeoutMs = defaultRequestTimeoutMs, workMs = 0 } = config
   const bank = (id: NodeId): BankConnection => connectBank(port, id, 0, requestTimeoutMs)
-  return Saga.named<TransferInput>('transfer')
+  const transfer = Saga.named<TransferInput>('transfer')
     .step('take', {
       run: ({ key, input }) => bank(input.from).step(key).change(input.account, -input.amount),
       undo: ({ key, input }) => bank(input.from).compensate(key),
@@ -53,6 +53,8 @@ function transferBy(port: ProcessPort, config: TxLabConfig): Saga<TransferInput>
           .change(input.toAccount ?? input.account, input.amount),
       undo: ({ key, input }) => bank(input.to).compensate(key),
     })
+  if (workMs === 0) return transfer
+  return transfer.step('work', { after: ['take', 'give'], run: () => port.sleep(workMs) })
 }
 
 /** An application that transfers money between banks with the library's saga engine. */

@@ -167,6 +167,7 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
   }
 
   async #handle({ id: re, ...transfer }: Transfer): Promise<Transferred | Doubtful> {
+    const { timeoutMs, workMs = 0 } = this.#options.config
     let transaction = ''
     try {
       await this.#opening
@@ -177,12 +178,13 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
         async (global) => {
           transaction = global.id
           const postings = postingsOf(transfer)
-          if (this.#callees !== undefined)
-            return await this.#callees.post((service) => global.on(service), postings)
-          for (const { bank, account, amount } of postings)
-            await ((await global.on(bank)) as BankSession).change(account, amount)
+          if (this.#callees === undefined) {
+            for (const { bank, account, amount } of postings)
+              await ((await global.on(bank)) as BankSession).change(account, amount)
+          } else await this.#callees.post((service) => global.on(service), postings)
+          if (workMs > 0) await this.#port.sleep(workMs)
         },
-        { timeoutMs: this.#options.config.timeoutMs },
+        { timeoutMs },
       )
       return { type: 'Transferred', re, transaction, isCommitted: true, why: '' }
     } catch (error) {

@@ -9,7 +9,7 @@ import {
   swarm,
   withSettings,
 } from '@lockstep/sim'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { txLab } from '../../src/lab/lab.ts'
 
 type Settings = Readonly<Record<string, SettingValue>>
@@ -80,6 +80,28 @@ test('a deadlock within one database has a victim at once, and one across two en
 test('Seata’s AT gives up a global lock after its retries', async () => {
   const { reasons } = await experiment({ mode: 'at', ...hotRow, 'client.rm.lock.retryTimes': 0 })
   expect(reasons).toEqual(['global lock conflict'])
+})
+
+describe.each(['seata', 'lockstep'])('slow business logic on a hot row, like %s', (like) => {
+  const slow = { like, ...hotRow, workMs: 500, healMs: 8_000 }
+
+  test('queues XA, which keeps its row lock', async () => {
+    const { failed, p50Ms } = await experiment({ ...slow, mode: 'xa' })
+    expect([failed, Math.round(p50Ms / 500)]).toEqual([0, 8])
+  })
+
+  test('outlasts the wait of AT for the global lock', async () => {
+    expect((await experiment({ ...slow, mode: 'at' })).reasons).toEqual(['global lock conflict'])
+  })
+
+  test.each(['tcc', 'saga'])('holds no lock in %s', async (mode) => {
+    const { failed, p50Ms } = await experiment({ ...slow, mode })
+    expect([failed, Math.round(p50Ms / 500)]).toEqual([0, 1])
+  })
+})
+
+test('the run waits for a saga whose business logic outlasts every timeout', async () => {
+  expect((await experiment({ mode: 'saga', workMs: 400_000 })).unanswered).toBe(4)
 })
 
 test('MySQL frees the row of a killed application at once, and keeps that of a lost machine', async () => {

@@ -72,6 +72,8 @@ export class SagaEngine implements Role {
       await this.#compensate(xid)
       return ended(xid, failure)
     }
+    const { workMs = 0 } = this.#node.config
+    if (workMs > 0) await this.#node.port.sleep(workMs)
     await this.#forget((one) => one.xid === xid)
     return ended(xid)
   }

@@ -58,6 +58,8 @@ export class TransactionManager implements Role {
       const branch: Branch = { xid, step: index + 1, mode: this.#mode, ...posting }
       failure ??= failureOf(await this.#node.call(posting.bank, { type: 'BusinessCall', branch }))
     }
+    const { workMs = 0 } = this.#node.config
+    if (failure === undefined && workMs > 0) await this.#node.port.sleep(workMs)
     const end = await this.#end(failure === undefined ? 'GlobalCommit' : 'GlobalRollback', xid)
     // Nobody else can commit the transaction, so a failure is final even if the TC is silent.
     if (failure !== undefined) return ended(xid, failure)

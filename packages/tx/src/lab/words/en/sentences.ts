@@ -83,6 +83,7 @@ export const sentences: Sentences = {
   'saga-log': 'Saga log',
   'step-take': 'debit',
   'step-give': 'credit',
+  'step-work': 'business logic',
   'logged-done': 'done',
   'logged-to-compensate': 'to compensate',
   balances: 'Balance of account 1',

@@ -40,6 +40,7 @@ export const form: Sentences = {
   'setting.load.accounts': '账户数（1 即热点行）',
   'setting.load.unorderedShare': '先锁付款方、可能死锁的转账',
   'setting.load.localShare': '同一个库内的转账',
+  'setting.workMs': '提交前的业务耗时',
   'setting.unorderedShare': '先锁付款方、可能死锁的转账',
   'setting.openingBalance': '账户的初始余额',
   'setting.requestTimeoutMs': '数据库请求超时',

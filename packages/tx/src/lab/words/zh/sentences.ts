@@ -83,6 +83,7 @@ export const sentences: Sentences = {
   'saga-log': 'Saga 日志',
   'step-take': '扣款',
   'step-give': '入账',
+  'step-work': '业务逻辑',
   'logged-done': '已完成',
   'logged-to-compensate': '待补偿',
   balances: '账户 1 的余额',
