@@ -55,7 +55,9 @@ export function figureLines(lab: Lab, figures: Figures): string[] {
   return [
     ...(headline === undefined ? [] : [`${headline.text}.`]),
     // The report lists the skipped faults beside its verdict.
-    ...notesOn({ ...figures, skippedFaults: [] }).map((note) => `${say(lab, note)}.`),
+    ...notesOn({ ...figures, skippedFaults: [] }).map((note) =>
+      say(lab, note).replace(/\.?$/, '.'),
+    ),
     `${figureText(answersPerSecond)} answers per second, from ${figureText(fromMs)} to ${figureText(toMs)} ms`,
     ...(operations.length === 0 ? [] : table([head, ...operations])),
     ...(figures.lateAnswers === 0
@@ -98,8 +100,15 @@ export function skippedFaults(
 }
 
 /** What a median or a verdict over several runs would hide. */
-export function caveatTexts({ withSkippedFaults, withoutSuccess }: Caveats): string[] {
+export function caveatTexts({
+  withSkippedFaults,
+  withUnmodelled = 0,
+  withoutSuccess,
+}: Caveats): string[] {
   return [
+    ...(withUnmodelled === 0
+      ? []
+      : [`the original may behave differently in ${counted(withUnmodelled, 'run')}`]),
     ...(withSkippedFaults === 0
       ? []
       : [`a fault was skipped in ${counted(withSkippedFaults, 'run')}`]),

@@ -23,7 +23,7 @@ export { resolveConflicts } from './experiment/conflicts.ts'
 export { inLab, loadFor } from './experiment/blank.ts'
 export { withFault, withListedFaults, withOperation } from './experiment/edits.ts'
 export { withNewSite, withPlaced } from './experiment/placement.ts'
-export { presetOf } from './experiment/presets.ts'
+export { losesMessages, presetOf, unmodelledIn } from './lab/preset.ts'
 export { configLimits } from './experiment/schema-limits.ts'
 export { checkEdit } from './experiment/settings.ts'
 export {

@@ -40,7 +40,12 @@ export function judge<Config, Op, Value>(
   evidence: Evidence,
 ): Verdict[] {
   const { scenario, messages } = evidence
-  const judged = judgeHistory(lab, history)
+  // The history may lack what an invariant saw, such as a write whose client had given up.
+  const broken = evidence.violations[0]?.invariant
+  const judged = lab.judges.flatMap((one) => {
+    const verdict = one.judge(history)
+    return verdict === undefined || (verdict.is === 'holds' && one.name === broken) ? [] : [verdict]
+  })
   const isUnchecked = judged.length === 0 && !evidence.hasInvariants
   const invariants = invariantsVerdict(
     evidence,

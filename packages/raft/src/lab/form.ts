@@ -91,6 +91,7 @@ export const form: Form<RaftLabConfig, LabOp, LabValue> = {
     { mark: 'found its disk stalled', text: 'a leader with a stalled disk began a transfer' },
   ],
   suspicionMarks: [
+    'heard no majority',
     'missed its leader',
     'asked for pre-votes',
     'started an election',

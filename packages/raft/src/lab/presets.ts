@@ -1,5 +1,6 @@
 /** The systems that Raft's lab can behave like. Every number is a default of the original. */
 import type { Preset, SettingDeclaration } from '@lockstep/sim'
+import { losesMessages } from '@lockstep/sim/internal'
 import type { RaftLabConfig } from './work.ts'
 
 /** The range from a timeout to its double. The heartbeat becomes `heartbeatOf` that timeout. */
@@ -48,7 +49,21 @@ const etcd: Preset<RaftLabConfig> = {
     ticks:
       'etcd counts its election timeout in heartbeats, so it can end up to one heartbeat earlier.',
     storage: 'The commits of bbolt, compaction, defragmentation and the quota take no time.',
+    disk: 'A member that has lost its disk catches up here. In etcd it cannot start until it is removed and added again.',
+    add: 'A new member joins as a learner here. Without --learner, etcd counts it in the quorum at once, and it refuses the change while a member is down.',
+    remove:
+      'A leader that is removed hands over its leadership here. In etcd, the others wait for an election timeout.',
+    tcp: 'A lost message is not sent again as TCP would, so its sender waits for a timeout.',
   },
+  unmodelledIn: (scenario) => [
+    ...scenario.faults.flatMap((fault) => {
+      if (fault.do === 'lose-disk' || (fault.do === 'restart' && fault.wipe === true))
+        return ['disk']
+      if (fault.do === 'remove' && fault.node !== '@follower') return ['remove']
+      return fault.do === 'add' ? ['add'] : []
+    }),
+    ...(losesMessages(scenario) ? ['tcp'] : []),
+  ],
   config: {
     ...plain,
     electionTimeoutMinMs: 1_000,

@@ -121,6 +121,8 @@ export const form: Form<ShopConfig, ShopOp, ShopValue> = {
     'asked for pre-votes',
     'started an election',
     'left its leader',
+    'stopped leading',
+    'heard no majority',
   ],
   leaderMark: 'became leader',
 }

@@ -68,6 +68,8 @@ export async function runTrial(
     result.faults?.every((one) => !one.hasEffect) === true
   const verdict = hasMissed && result.verdict.is === 'holds' ? missed : result.verdict
   const skippedFaults = isProfile(faults) ? 0 : skippedFaultsIn(result).length
-  const total = operationFigures(withWarmUp(samplesOf(lab, result), faultSpansIn(result)))
+  const total = operationFigures(
+    withWarmUp(samplesOf(lab, result), faultSpansIn(result), 1000 * scenario.healMs),
+  )
   return { scenario, verdict, total, skippedFaults }
 }

@@ -1,10 +1,11 @@
 import type { Lab } from '../lab/lab.ts'
+import { presetOf } from '../lab/preset.ts'
 import { mixOf } from '../load.ts'
 import type { Load, Scenario } from '../scenario.ts'
 import { isProfile } from '../write-out.ts'
 import { withEnoughTime } from './duration.ts'
 import { withoutAbsentees } from './placement.ts'
-import { blankTimeoutMs, presetOf, withPreset } from './presets.ts'
+import { blankTimeoutMs, withPreset } from './presets.ts'
 
 /** The load of a new experiment. It begins when the first election is over, also across sites. */
 const commonLoad: Load = { clients: 4, fromMs: 2_000, thinkMs: 50 }

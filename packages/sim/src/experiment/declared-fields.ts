@@ -1,11 +1,12 @@
 /** The settings that a lab's form and its presets declare. */
 import type { SettingDeclaration } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
+import { presetOf } from '../lab/preset.ts'
 import type { ResolvedScenario } from '../scenario.ts'
 import { configOf } from '../write-out.ts'
 import type { Field } from './field.ts'
 import { optionsOf } from './parts.ts'
-import { presetOf, withPreset } from './presets.ts'
+import { withPreset } from './presets.ts'
 
 /** The choice of a preset, if the lab has any. */
 export function presetFields(lab: Lab, resolved: ResolvedScenario): readonly Field[] {

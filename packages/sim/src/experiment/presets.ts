@@ -3,16 +3,6 @@ import type { Preset } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
 import type { Scenario } from '../scenario.ts'
 
-/** The preset that a scenario's settings came from; `undefined` in a lab without presets. */
-export function presetOf<Config, Op, Value>(
-  { form }: Lab<Config, Op, Value>,
-  { like }: Pick<Scenario, 'like'>,
-): Preset<Config> | undefined {
-  return form?.presets?.find(({ name, checked }) =>
-    like === undefined ? checked === undefined : name === like,
-  )
-}
-
 /** The scenario with a preset's settings in place of those of any preset. Its other settings stay. */
 export function withPreset<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,

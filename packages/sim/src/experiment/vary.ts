@@ -125,9 +125,10 @@ export function distributionOf(
     .map((value, index) => [value, (index + 1) / having.length])
 }
 
-/** How many runs skipped a fault, and in how many no operation succeeded. */
+/** How many runs skipped a fault, how many met what their preset does not model, and in how many no operation succeeded. */
 export interface Caveats {
   readonly withSkippedFaults: number
+  readonly withUnmodelled?: number
   readonly withoutSuccess: number
 }
 
@@ -136,6 +137,7 @@ export function caveatsOf(runs: readonly MeasuredVariant[]): Caveats {
   const count = (has: (metrics: MeasuredVariant['metrics']) => boolean): number =>
     runs.filter(({ metrics }) => has(metrics)).length
   return {
+    withUnmodelled: count((metrics) => Number(metrics['unmodelled']) > 0),
     withSkippedFaults: count((metrics) => Number(metrics['skippedFaults']) > 0),
     withoutSuccess: count(
       (metrics) => metrics['total.answered'] === 0 && metrics['total.count'] !== 0,

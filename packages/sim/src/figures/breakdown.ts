@@ -1,7 +1,7 @@
 /** The figures of some clients, by operation and by the time of the faults. */
 import type { Milliseconds } from '@lockstep/process'
 import type { FaultSpan } from './fault-spans.ts'
-import { longestOutage, type Outage } from './outage.ts'
+import { longestOutage, type Outage, outageMsMin } from './outage.ts'
 import {
   byKey,
   type OperationFigures,
@@ -26,7 +26,10 @@ export interface PhaseFigures {
 /** What the clients of one site saw. */
 export interface SiteFigures extends PhaseFigures {
   readonly longestOutage: Outage | null
-  /** The longest outage of each operation. Other operations may have been answered meanwhile. */
+  /**
+   * The longest outage of each operation. Other operations may have been answered meanwhile. It is `null` if nobody
+   * tried this one in a far longer outage after a fault, because all clients were waiting for others.
+   */
   readonly outages: Readonly<Record<string, Outage | null>>
   /** Only the phases that have operations, and none in a run without a fault. */
   readonly phases: Readonly<Partial<Record<FaultPhase, PhaseFigures>>>
@@ -45,10 +48,16 @@ type Span = readonly [from: number, to: number]
 
 export function breakdownOf(samples: readonly Sample[], period: Period): SiteFigures {
   const { from, to, horizon } = period
-  const outageOf = (own: readonly Sample[]): Outage | null => longestOutage(own, to, horizon)
+  const ofAll = longestOutage(samples, to, horizon)
+  const stoppedMs =
+    period.faults.length > 0 && ofAll !== null && ofAll.ms > outageMsMin ? ofAll.ms : 0
+  const outageOf = (own: readonly Sample[]): Outage | null => {
+    const outage = longestOutage(own, to, horizon)
+    return outage?.hasEnded === true && outage.ms < stoppedMs / 2 ? null : outage
+  }
   return {
     ...phaseFigures(samples, perSecond(answersBy(samples, to).length, to - from)),
-    longestOutage: outageOf(samples),
+    longestOutage: ofAll,
     outages: byKey(samples, ({ name }) => name, outageOf),
     phases: phasesOf(samples, period),
   }

@@ -3,6 +3,7 @@ import type { Fact, Milliseconds, WordedFact } from '@lockstep/process'
 import type { Run } from '../execution.ts'
 import type { Safeguard } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
+import { unmodelledIn } from '../lab/preset.ts'
 import { Speaker } from '../lab/speaker.ts'
 import { arrivalsOverlap } from '../load.ts'
 import { Sites } from '../sites.ts'
@@ -75,6 +76,8 @@ export interface Figures extends Partial<Pick<SiteFigures, 'outages' | 'phases'>
   readonly failovers?: readonly Failover[]
   /** Counted over the whole run. */
   readonly safeguards?: readonly SafeguardCount[]
+  /** What the original would do differently in this run, so that the figures do not predict it. */
+  readonly unmodelled?: readonly Fact[]
   /** Only if arrivals wait for a free client. */
   readonly pool?: PoolWait
 }
@@ -108,6 +111,7 @@ export function figuresOf<Config, Op, Value>(
     sites: new Sites(scenario),
     reasons,
     safeguards: safeguardCounts(form?.safeguards, marks),
+    unmodelled: unmodelledIn(lab, scenario),
     hasPool: load?.perSecond !== undefined && !arrivalsOverlap(lab, scenario),
   })
 }
@@ -121,7 +125,7 @@ export function safeguardCounts(
 }
 
 /** What was measured in a run, simulated or live. Times are in microseconds. */
-interface Measured extends Pick<Figures, 'faults' | 'skippedFaults' | 'safeguards'> {
+interface Measured extends Pick<Figures, 'faults' | 'skippedFaults' | 'safeguards' | 'unmodelled'> {
   readonly samples: readonly Sample[]
   readonly from: number
   readonly to: number
@@ -135,13 +139,22 @@ interface Measured extends Pick<Figures, 'faults' | 'skippedFaults' | 'safeguard
 }
 
 export function figuresFrom(measured: Measured): Figures {
-  const { from, to, counts, faults, skippedFaults = [], safeguards = [] } = measured
+  const {
+    from,
+    to,
+    counts,
+    faults,
+    skippedFaults = [],
+    safeguards = [],
+    unmodelled = [],
+  } = measured
   const { sites = new Sites({}), leadership = { events: [], end: to } } = measured
   const horizon = horizonOf(measured.samples, to)
   const period = { from, to, horizon, faults: faults.filter(({ fromMs }) => 1000 * fromMs < to) }
   const samples = withWarmUp(
     measured.samples.map((one) => ({ ...one, site: sites.of(one.client ?? '') })),
     faults,
+    to,
   )
   const whole = breakdownOf(samples, period)
   const answered = samples.filter((one) => one.outcome === 'answered' && one.end <= to).length
@@ -161,6 +174,7 @@ export function figuresFrom(measured: Measured): Figures {
     leaderChanges: counts.elections === null ? null : Math.max(0, counts.elections - 1),
     failovers: failoversOf({ ...leadership, faults, samples, siteOf: (id) => sites.of(id) }),
     safeguards,
+    unmodelled,
     ...(measured.hasPool === true && { pool: poolWaitOf(samples, period.faults.length > 0) }),
     ...costsOf(counts, answered),
     ...intervalsOf({ ...measured, samples }),

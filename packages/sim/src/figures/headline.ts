@@ -5,9 +5,10 @@ import type { Period, SiteFigures } from './breakdown.ts'
 import { clusterOf, type LeaderEvent } from './event-counts.ts'
 import { type Failover, worstFailover } from './failover.ts'
 import type { FaultSpan } from './fault-spans.ts'
-import { longestOutage, type Outage, outagesOf } from './outage.ts'
+import { comparedAnswersMin, latencyChange, steadyState } from './latency-headline.ts'
+import { longestOutage, type Outage, outageMsMin, outagesOf } from './outage.ts'
 import { byKey, isWrite, operationFigures, type Sample } from './samples.ts'
-import { roughly, timeFact } from './sentences.ts'
+import { figureSentences, timeFact } from './sentences.ts'
 
 /** Some operations, and the words for their outage. */
 interface Scope {
@@ -22,8 +23,6 @@ interface Stop {
 
 /** A gap is an outage if it is this many times as long as the usual wait, before the fault and after the gap. */
 const unusualFactor = 1.5
-/** A shorter gap is a slow answer. */
-const outageMsMin = 100
 /** A wider scope tells the story if its outage is at least this share of a narrower one's. */
 const widerShare = 2 / 3
 /** How many operations after a gap show the usual wait at that time. */
@@ -32,10 +31,6 @@ const followingCount = 8
 const clientFactor = 3
 /** Without a fault, a gap is an outage if it lasts this long, and this many median latencies. */
 const faultless = { msMin: 1_000, factor: 5 }
-/** The median of fewer answers changes by chance. */
-const comparedAnswersMin = 30
-/** A median that changes by less is said to have stayed. */
-const noticeableShare = 0.2
 
 /** The first that applies: nothing succeeded, an outage, a time without a leader, or the latency. */
 export function headlineOf(
@@ -70,33 +65,6 @@ export function headlineOf(
   const change = latencyChange(figures)
   const what = change ? after(change, 0, period.to / 1000) : steadyState(figures)
   return withFailures('figures.but', what)
-}
-
-function steadyState({ total, answersPerSecond }: SiteFigures): Fact {
-  const time = timeFact({ ms: total.p50Ms ?? 0 })
-  return { say: 'figures.steady', time, rate: roughly(answersPerSecond) }
-}
-
-/** The median that changed most with the faults: that of all operations, or of one. */
-function latencyChange({ phases }: SiteFigures): Fact | undefined {
-  const { before, during } = phases
-  if (before === undefined || during === undefined) return undefined
-  const changes = [undefined, ...Object.keys(before.operations)].flatMap((name) => {
-    const [from, to] = [before, during].map(({ total, operations }) => {
-      const { answered = 0, p50Ms } = (name === undefined ? total : operations[name]) ?? {}
-      return answered < comparedAnswersMin ? undefined : p50Ms
-    })
-    return from && to ? [{ name, from, to, factor: Math.max(from / to, to / from) }] : []
-  })
-  const largest = Math.max(...changes.map(({ factor }) => factor))
-  const change = changes.find(({ factor }) => factor - 1 >= widerShare * (largest - 1))
-  if (change === undefined) return undefined
-  if (largest < 1 + noticeableShare)
-    return { say: 'figures.unchanged', time: timeFact({ ms: during.total.p50Ms ?? 0 }) }
-  const times = { from: timeFact({ ms: change.from }), to: timeFact({ ms: change.to }) }
-  return change.name === undefined
-    ? { say: 'figures.changed', ...times }
-    : { say: 'figures.changed-operation', operation: change.name, ...times }
 }
 
 /** The widest scope that has an outage about as bad as the worst one. */
@@ -176,8 +144,11 @@ function unusualOutage(
   const faultMs = faults[0]?.fromMs
   if (faultMs === undefined) {
     const stall = longestOutage(samples, to, horizon)
-    const limitMs = faultless.factor * (operationFigures(samples).p50Ms ?? 0)
-    return stall !== null && stall.ms > Math.max(faultless.msMin, limitMs) ? stall : undefined
+    if (stall === null) return undefined
+    // The answers that waited for the stall may be most of all, so those before it show what is usual.
+    const before = operationFigures(samples.filter(({ end }) => end / 1000 <= stall.fromMs))
+    const limitMs = faultless.factor * (before.p50Ms ?? operationFigures(samples).p50Ms ?? 0)
+    return stall.ms > Math.max(faultless.msMin, limitMs) ? stall : undefined
   }
   const [outage] = outagesOf(samples, to, horizon)
     .filter(({ fromMs, ms }) => fromMs + ms > faultMs)
@@ -196,7 +167,10 @@ function unusualOutage(
   return outage.ms > Math.max(outageMsMin, limitMs) ? outage : undefined
 }
 
-/** The faults that were in force at some time of a span, or else the last one before it. */
+/**
+ * The faults that were in force at some time of a span, or else the last one before it. One that ended shortly before
+ * counts too: a holder that was down for a moment blocks its lock for the whole TTL.
+ */
 function causeOf(
   faults: readonly FaultSpan[],
   fromMs: Milliseconds,
@@ -204,17 +178,24 @@ function causeOf(
   events: readonly LeaderEvent[],
 ): Fact {
   const begun = faults.filter((one) => one.fromMs <= toMs)
-  const inForce = begun.filter((one) => (one.toMs ?? toMs) >= fromMs)
+  const inForce = begun.filter((one) => (one.toMs ?? toMs) >= fromMs - (toMs - fromMs))
   if (inForce.length > 1) return { say: 'figures.cause-several', count: inForce.length }
   const { fault, fromMs: atMs = 0, toMs: endMs } = inForce[0] ?? begun.at(-1) ?? faults[0] ?? {}
   const other = { say: 'figures.cause-other', time: timeFact({ ms: atMs }) }
+  if (fault?.do === 'partition') return { say: 'figures.cause-partition' }
+  if (fault?.do === 'cut')
+    return { say: 'figures.cause-cut', from: targetOf(fault.from), to: targetOf(fault.to) }
   if (fault === undefined || !('node' in fault)) return other
   const kind = fault.do === 'crash' && fault.silent === true ? 'power-off' : fault.do
-  if (!['crash', 'power-off', 'stop', 'pause', 'isolate', 'stall'].includes(kind)) return other
+  if (!(`figures.cause-${kind}` in figureSentences.en)) return other
   // A member that returns with a later term deposes the leader, although its absence did no harm.
-  const isReturn = typeof endMs === 'number' && endMs <= toMs && fromMs > (atMs + endMs) / 2
+  const isReturn =
+    typeof endMs === 'number' &&
+    endMs <= toMs &&
+    fromMs > (atMs + endMs) / 2 &&
+    fromMs - endMs < endMs - atMs
   if (isReturn && kind !== 'stall')
-    return { say: 'figures.cause-return', node: targetOf(fault.node, undefined) }
+    return { say: 'figures.cause-return', node: targetOf(fault.node) }
   const leader = events.findLast(
     ({ isElected, at, node }) =>
       isElected && at <= 1000 * atMs && clusterOf(node) === clusterOf(fault.node),
@@ -224,7 +205,7 @@ function causeOf(
   return { say, node: targetOf(fault.node, leader) }
 }
 
-function targetOf(name: string, leader: NodeId | undefined): Fact | NodeId {
+function targetOf(name: string, leader?: NodeId): Fact | NodeId {
   const site = siteNamedBy(name)
   if (site !== undefined) return { say: 'figures.site', site }
   return name === leader ? { say: 'figures.leader' } : name

@@ -11,11 +11,13 @@ export function notesOn(figures: Figures): readonly Fact[] {
   const { skippedFaults = [], safeguards = [], failovers = [], pool, fromMs, readyMs = 0 } = figures
   const startMs = readyMs - fromMs
   return [
+    ...(figures.unmodelled ?? []).map((what) => ({ say: 'figures.unmodelled', what })),
     ...skippedFaults.map(({ index, fact }) => ({
       say: 'figures.skipped',
       number: index + 1,
       why: fact,
     })),
+    ...timeoutNotes(figures),
     ...leaderNotes(failovers),
     ...safeguards.flatMap(({ mark, text, count }) =>
       count === 0
@@ -29,6 +31,13 @@ export function notesOn(figures: Figures): readonly Fact[] {
       ? []
       : [{ say: 'figures.slow-start', time: timeFact({ ms: startMs }) }]),
   ]
+}
+
+/** If most operations ran into the clients' own timeout, the figures show that setting more than the system. */
+function timeoutNotes({ answers = [], total }: Figures): readonly Fact[] {
+  return answers
+    .filter(({ fact, count }) => fact?.say === 'no-response' && 2 * count >= total.count)
+    .map(({ p50Ms }) => ({ say: 'figures.gave-up', time: timeFact({ ms: p50Ms ?? 0 }) }))
 }
 
 function leaderNotes(failovers: readonly Failover[]): readonly Fact[] {

@@ -9,6 +9,9 @@ export interface Outage {
   readonly hasEnded: boolean
 }
 
+/** A shorter gap is a slow answer. */
+export const outageMsMin: Milliseconds = 100
+
 /** An answer after the horizon still ends an outage if only this share of it is in doubt. */
 const horizonSlack = 0.1
 

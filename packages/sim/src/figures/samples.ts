@@ -91,15 +91,16 @@ export function hasNoSuccess<Config, Op, Value>(
   return history.some(isMeasured) && !history.some(isSuccess)
 }
 
-/** Marks what each client of a load began before its first answer, if that came before the first fault. */
+/** Marks what each client of a load began before its first answer, if that came before the first fault and by `to`. */
 export function withWarmUp(
   samples: readonly Sample[],
   faults: readonly FaultSpan[],
+  to: number,
 ): readonly Sample[] {
-  const firstFault = 1000 * (faults[0]?.fromMs ?? Number.POSITIVE_INFINITY)
+  const latest = Math.min(to, 1000 * (faults[0]?.fromMs ?? Number.POSITIVE_INFINITY))
   const ready = new Map<NodeId | undefined, number>()
   for (const { client, outcome, end } of samples) {
-    if (outcome === 'answered' && end < (ready.get(client) ?? firstFault)) ready.set(client, end)
+    if (outcome === 'answered' && end < (ready.get(client) ?? latest)) ready.set(client, end)
   }
   const isEarly = ({ isOfLoad, client, start }: Sample): boolean =>
     isOfLoad && start < (ready.get(client) ?? 0)

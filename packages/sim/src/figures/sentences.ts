@@ -6,6 +6,7 @@ const en = {
   'figures.ms': '{n} ms',
   'figures.s': '{n} s',
   'figures.at-least': 'at least {time}',
+  'figures.two-medians': '{fastTime} for {fast} and {slowTime} for {slow}',
   'figures.leader': 'the leader',
   'figures.site': 'site {site}',
   'figures.placed': '{@node} at {site}',
@@ -35,6 +36,11 @@ const en = {
   'figures.cause-pause': '{@node} was paused',
   'figures.cause-isolate': '{@node} was isolated',
   'figures.cause-stall': "{@node}'s disk became slow",
+  'figures.cause-lose-disk': '{@node} lost its disk',
+  'figures.cause-add': '{@node} was added',
+  'figures.cause-remove': '{@node} was removed',
+  'figures.cause-cut': 'the link from {@from} to {@to} was cut',
+  'figures.cause-partition': 'the network was partitioned',
   'figures.cause-return': '{@node} came back',
   'figures.cause-several': '{count} faults',
   'figures.cause-other': 'the fault at {time}',
@@ -47,6 +53,9 @@ const en = {
   'figures.safeguard': 'A safeguard acted {count} {count?time|times}: {what}',
   'figures.pool':
     'The pool of clients limits this load: arrivals waited {time} for a free client in the median, and {unsent} were never sent. Give it more clients',
+  'figures.unmodelled': 'The original may behave differently in this run. {what}',
+  'figures.gave-up':
+    'Clients gave up after {time}. Raise the timeout of an operation to see whether an answer comes later',
   'figures.skipped': 'Fault {number} had no effect, so these figures are without it. {why}',
   'figures.slow-start':
     'The clients needed {time} for their first answers, which is in no latency or outage',
@@ -56,6 +65,7 @@ const zh: typeof en = {
   'figures.ms': '{n} 毫秒',
   'figures.s': '{n} 秒',
   'figures.at-least': '至少 {time}',
+  'figures.two-medians': '{fastTime}（{fast}）和 {slowTime}（{slow}）',
   'figures.leader': 'Leader',
   'figures.site': '机房 {site}',
   'figures.placed': '{site} 的 {@node}',
@@ -85,6 +95,11 @@ const zh: typeof en = {
   'figures.cause-pause': '{@node} 停顿',
   'figures.cause-isolate': '{@node} 被网络隔离',
   'figures.cause-stall': '{@node} 的磁盘变慢',
+  'figures.cause-lose-disk': '{@node} 丢失磁盘',
+  'figures.cause-add': '{@node} 加入集群',
+  'figures.cause-remove': '{@node} 被移出集群',
+  'figures.cause-cut': '{@from} 到 {@to} 的链路中断',
+  'figures.cause-partition': '发生网络分区',
   'figures.cause-return': '{@node} 恢复',
   'figures.cause-several': '发生 {count} 个故障',
   'figures.cause-other': '第 {time}发生故障',
@@ -97,6 +112,8 @@ const zh: typeof en = {
   'figures.safeguard': '保护机制生效了 {count} 次：{what}',
   'figures.pool':
     '瓶颈在客户端池：请求等待空闲客户端的时间中位数为 {time}，另有 {unsent} 个请求始终没有发出。请增加客户端数',
+  'figures.unmodelled': '真实系统在这次运行中的表现可能不同。{what}',
+  'figures.gave-up': '客户端等待 {time}后就放弃了。调大操作的超时时间，可以看到之后是否会有响应',
   'figures.skipped': '故障 {number} 没有生效，这些指标不包含它的影响。{why}',
   'figures.slow-start': '客户端用了 {time}才得到第一个响应，这段时间不计入延迟和不可用时间',
 }

@@ -31,6 +31,7 @@ export function metricsOf(figures: Figures): Readonly<Record<string, number | nu
     ),
     ['longestOutage.hasEnded', endOf(longestOutage)],
     ['skippedFaults', figures.skippedFaults?.length ?? 0],
+    ['unmodelled', figures.unmodelled?.length ?? 0],
     ...(leaderChanges === null ? [] : failoverMetrics(figures)),
     ...splitMetrics(figures),
     ...Object.entries(figures.sites ?? {}).flatMap(([site, own]) =>

@@ -1,5 +1,5 @@
 import type { Fact, Milliseconds, NodeId } from '@lockstep/process'
-import type { Scenario } from '../scenario.ts'
+import type { ResolvedScenario, Scenario } from '../scenario.ts'
 
 /** The value of a setting. `null` leaves an optional one out. */
 export type SettingValue = number | boolean | string | null
@@ -54,6 +54,8 @@ export interface Preset<Config = object> {
   readonly checked?: { readonly by: 'measurement' | 'source'; readonly against: string }
   /** What the original does and the model does not, a sentence each, by key. `unmodelled.NAME.KEY` translates one. */
   readonly unmodelled?: Readonly<Record<string, string>>
+  /** The keys of `unmodelled` that can decide the result of this scenario. Its figures then carry those sentences. */
+  unmodelledIn?(scenario: ResolvedScenario<Config>): readonly string[]
   readonly config: Partial<Config>
   /** How long a client tries one operation, if not as long as in the lab's new experiment. */
   readonly timeoutMs?: Milliseconds

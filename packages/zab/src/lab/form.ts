@@ -71,7 +71,7 @@ export const ensembleForm: Pick<
     { mark: 'stopped leading', text: 'a leader without a quorum stepped down' },
     { mark: 'truncated its history', text: 'a server dropped proposals that were never committed' },
   ],
-  suspicionMarks: ['left its leader'],
+  suspicionMarks: ['left its leader', 'stopped leading'],
   leaderMark: 'became leader',
 }
 

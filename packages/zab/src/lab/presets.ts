@@ -1,5 +1,6 @@
 /** The systems that both labs can behave like. Every number is a default of the original, or of its sample `zoo.cfg`. */
 import type { Preset, SettingDeclaration } from '@lockstep/sim'
+import { losesMessages } from '@lockstep/sim/internal'
 import { zabDefaults } from '../core/config.ts'
 import type { ZabLabConfig } from './work.ts'
 
@@ -38,7 +39,9 @@ export const zooKeeper: Preset<ZabLabConfig> = {
     snapshot:
       'Starting and stopping a role, and loading the tree, take no time. A real failover is some tenths of a second longer, and far longer with much data.',
     votes: 'A server repeats its vote at least every 2 s. ZooKeeper backs off for up to a minute.',
+    tcp: 'A lost message is not sent again as TCP would, so its sender waits for a timeout.',
   },
+  unmodelledIn: (scenario) => (losesMessages(scenario) ? ['tcp'] : []),
   config: {
     tickTimeMs,
     tickMs: timerFor(tickTimeMs),

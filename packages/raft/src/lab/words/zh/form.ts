@@ -77,6 +77,13 @@ export const form: Sentences = {
   'unmodelled.etcd.retries': '这里重试的写请求只生效一次，而 etcd 可能执行两次。',
   'unmodelled.etcd.ticks': 'etcd 按心跳次数计算选举超时，因此最多会提前一个心跳间隔。',
   'unmodelled.etcd.storage': 'bbolt 的提交、压缩、碎片整理和配额检查都不计耗时。',
+  'unmodelled.etcd.disk':
+    '丢失磁盘的成员在这里会自动追赶日志；在 etcd 中，它必须先被移除再重新添加才能启动。',
+  'unmodelled.etcd.add':
+    '新成员在这里先以 Learner 身份加入。不加 --learner 时，etcd 会立即把它计入多数派；有成员宕机时，etcd 会拒绝添加。',
+  'unmodelled.etcd.remove':
+    '被移除的 Leader 在这里会先转移领导权；在 etcd 中，其余成员要等待一个选举超时。',
+  'unmodelled.etcd.tcp': '丢失的消息不会像 TCP 那样重传，发送方只能等到超时。',
   'unmodelled.paper.logs': '论文在测量图 16 时让各节点的日志长度不同，因此部分节点不可能当选。',
   'unmodelled.paper.load':
     '有负载时，每次追加日志都会重置选举计时器；论文测量的是没有客户端的集群。',
