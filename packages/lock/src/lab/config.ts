@@ -35,6 +35,8 @@ export interface LockLabConfig {
   readonly electionTimeoutMs?: Milliseconds
   /** Sentinel's `down-after-milliseconds`. */
   readonly downAfterMs?: Milliseconds
+  /** Sentinel's `failover-timeout`. After an aborted failover, it waits twice as long before the next. */
+  readonly failoverTimeoutMs?: Milliseconds
   /** Redis's `repl-timeout`: a master stops waiting for a replica that is silent for this long. */
   readonly replTimeoutMs?: Milliseconds
   /** Whether Redisson renews its locks, as it does unless it is given a `leaseTime`. */
@@ -87,5 +89,9 @@ export function recoveryMs(config: LockLabConfig): Milliseconds {
   const times = redissonTimesOf(config)
   // Sentinel takes up to a second to miss a ping, and another to see the promotion.
   const failoverMs = config.hasReplica ? times.downAfterMs + 2_000 + times.scanIntervalMs : 0
-  return Math.max(ttlMs, failoverMs) + times.timeoutMs + times.retryIntervalMs + workMs
+  // No lock is confirmed until the master drops a silent replica, and the last one may then have to expire.
+  const unconfirmedMs = config.hasReplica && config.waitsForReplica ? times.replTimeoutMs : 0
+  return (
+    Math.max(unconfirmedMs + ttlMs, failoverMs) + times.timeoutMs + times.retryIntervalMs + workMs
+  )
 }

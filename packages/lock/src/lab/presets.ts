@@ -1,5 +1,6 @@
 /** 'Behaves like' for locks. Every number is a default of the original, unless its comment says otherwise. */
 import type { Preset, SettingDeclaration } from '@lockstep/sim'
+import { losesMessages } from '@lockstep/sim/internal'
 import { hasSentinel, isRedisson, type LockLabConfig } from './config.ts'
 import { redissonDefaults } from './redisson-times.ts'
 
@@ -23,7 +24,7 @@ type NumberKey = {
 
 /** A time of the config under the original's name. */
 function named(name: string, label: string, key: NumberKey): SettingDeclaration<LockLabConfig> {
-  return { name, label, unit: 'ms', factors: { [key]: 1 } }
+  return { name, label: `${label} (${name})`, unit: 'ms', factors: { [key]: 1 } }
 }
 
 const hasWatchdog = (config: LockLabConfig): boolean => config.hasWatchdog !== false
@@ -44,6 +45,10 @@ const redisson: Preset<LockLabConfig> = {
       'With another store, several masters or a flaw, Lockstep’s client runs instead, with its fencing token.',
     tcp: 'A lost message is not sent again as TCP would, so its sender waits for a timeout.',
   },
+  unmodelledIn: (scenario) => [
+    ...(isRedisson(scenario.config) && scenario.flaws.length === 0 ? [] : ['others']),
+    ...(losesMessages(scenario) ? ['tcp'] : []),
+  ],
   config: {
     ...library,
     ...redissonDefaults,
@@ -62,7 +67,7 @@ const redisson: Preset<LockLabConfig> = {
     },
     {
       name: 'leaseTime',
-      label: 'Fixed lease without a watchdog (-1 is none)',
+      label: 'Fixed lease without a watchdog, or -1 (leaseTime)',
       unit: 'ms',
       limits: [-1, 3_600_000],
       values: [100, 1_000, 10_000],
@@ -83,7 +88,7 @@ const redisson: Preset<LockLabConfig> = {
     },
     {
       name: 'checkLockSyncedSlaves',
-      label: 'A lock waits for the replica',
+      label: 'A lock waits for the replica (checkLockSyncedSlaves)',
       applies: hasSentinel,
       derived: {
         read: (config) => config.waitsForReplica,
@@ -92,6 +97,10 @@ const redisson: Preset<LockLabConfig> = {
     },
     named('timeout', 'Timeout of a Redis command', 'requestTimeoutMs'),
     ...[
+      {
+        ...named('failover-timeout', 'Failover timeout', 'failoverTimeoutMs'),
+        applies: hasSentinel,
+      },
       { ...named('retryInterval', 'Pause before a retry', 'retryIntervalMs'), applies: isRedisson },
       {
         ...named('scanInterval', 'Interval of asking Sentinel', 'scanIntervalMs'),
@@ -108,6 +117,7 @@ const redisson: Preset<LockLabConfig> = {
     'waitMs',
     'hasWatchdog',
     'downAfterMs',
+    'failoverTimeoutMs',
     'waitsForReplica',
     'requestTimeoutMs',
     'retryIntervalMs',

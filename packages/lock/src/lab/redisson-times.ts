@@ -7,6 +7,7 @@ type Key =
   | 'syncTimeoutMs'
   | 'replTimeoutMs'
   | 'downAfterMs'
+  | 'failoverTimeoutMs'
 
 type Settings = Readonly<Record<Key | 'requestTimeoutMs', number>>
 
@@ -19,6 +20,7 @@ export const redissonDefaults: Settings = {
   syncTimeoutMs: 1_000,
   replTimeoutMs: 60_000,
   downAfterMs: 30_000,
+  failoverTimeoutMs: 180_000,
 }
 
 type Times = Readonly<Record<Key | 'timeoutMs', Milliseconds>>

@@ -32,16 +32,16 @@ export function report(event: TraceEvent): Fact | undefined {
     holder = '',
     token = 0,
     highest = 0,
-    isPromotion = false,
+    isRedis = false,
   } = (data ?? {}) as {
-    readonly isPromotion?: boolean
+    readonly isRedis?: boolean
     readonly holder?: string
     readonly show?: string
     readonly token?: number
     readonly highest?: number
   }
-  // A promotion has a mark of its own.
-  return say === undefined || isPromotion
+  // Redis elects nobody, and its promotion has a mark of its own.
+  return say === undefined || isRedis
     ? undefined
     : { say, node, show, holder, token: tokenNumber(token), highest: tokenNumber(highest) }
 }

@@ -26,6 +26,7 @@ export const configSchema: v.GenericSchema = v.partial(
     databaseTimeoutMs: duration(1),
     electionTimeoutMs: duration(20),
     downAfterMs: duration(30),
+    failoverTimeoutMs: duration(1),
     replTimeoutMs: duration(1),
     hasWatchdog: v.boolean(),
     hasFence: v.boolean(),

@@ -74,8 +74,12 @@ export function summary(view: unknown): Summary {
         ...english.noted({ say: 'note-sold', n: sold }),
       }
     }
-    case 'plain office':
     case 'plain redis':
+      return {
+        ...textbookSummary(one),
+        ...(one.newRole && english.noted({ say: `now-${one.newRole}` })),
+      }
+    case 'plain office':
     case 'sentinel':
       return textbookSummary(one)
     default:

@@ -91,10 +91,20 @@ test.each([
       const downMs = firstMs('found the master down') ?? 0
       expect(downMs).toBeGreaterThanOrEqual(5_000)
       expect(downMs).toBeLessThanOrEqual(5_000 + latestMs)
-      expect(firstMs('became leader')).toBeLessThan(downMs + 500)
+      expect(firstMs('was promoted')).toBeLessThan(downMs + 500)
     }
   },
 )
+
+// Three Sentinels of Redis 7.0 logged -failover-abort-no-good-slave, and promoted nobody within 90 s.
+test('Sentinel aborts a failover without a replica, and waits for twice its failover-timeout', async () => {
+  const { firstMs } = await experiment(
+    { 'down-after-milliseconds': 1_000, 'failover-timeout': 3_000, healMs: 13_000 },
+    { at: 3_000, do: 'crash', node: 'redis' },
+    { at: 3_000, do: 'crash', node: 'replica', for: 3_000 },
+  )
+  expect(firstMs('was promoted') - firstMs('aborted a failover')).toBeCloseTo(6_250, -3)
+})
 
 test.each(['redisson', 'lockstep'])(
   'a killed holder’s lock expires after the load, and the run waits: %s',

@@ -44,6 +44,7 @@ export class PlainRedis implements Process {
   readonly #peer: NodeId | undefined
   readonly #beganAsMaster: boolean
   #isMaster: boolean
+  #isMarkedLeader = false
   /** A promoted server has no replica until the other one connects to it. */
   #hasReplica: boolean
   #keys = new Map<string, { readonly value: string; readonly untilMs: number }>()
@@ -73,6 +74,7 @@ export class PlainRedis implements Process {
     // It has no disk, so a restarted replica needs all keys again.
     const isRestart = this.#context.incarnation > 1
     if (isRestart && !this.#isMaster && this.#peer !== undefined) void this.#connect(this.#peer)
+    if (!isRestart) this.#markLeader()
   }
 
   receive(from: NodeId, message: Message): void {
@@ -106,6 +108,17 @@ export class PlainRedis implements Process {
     }
   }
 
+  /**
+   * Tells the figures which server of a pair leads. A restarted master may have been replaced, so it leads again only
+   * when a client uses it. A lesson tells a promotion by its own mark alone.
+   */
+  #markLeader(): void {
+    const isCounted = this.#peer !== undefined && this.#config.textbook === undefined
+    if (!isCounted || !this.#isMaster || this.#isMarkedLeader) return
+    this.#isMarkedLeader = true
+    this.#context.mark('became leader', { isRedis: true })
+  }
+
   #execute(command: Command): string {
     if (command.type === 'Ping') return this.#isMaster ? 'master' : 'replica'
     if (command.type === 'ReplicaOf') {
@@ -113,9 +126,8 @@ export class PlainRedis implements Process {
       this.#hasReplica = false
       if (command.master !== undefined) void this.#connect(command.master)
       this.#context.mark(this.#isMaster ? 'was promoted' : 'became a replica')
-      // The figures count changes of leader. A lesson tells the promotion only once.
-      if (this.#isMaster && this.#config.textbook === undefined)
-        this.#context.mark('became leader', { isPromotion: true })
+      this.#isMarkedLeader = false
+      this.#markLeader()
       return 'OK'
     }
     if (command.type === 'Psync') {
@@ -144,6 +156,7 @@ export class PlainRedis implements Process {
 
   /** The reply leaves at once, unless the command waits for a replica that is connected. */
   async #onKey(from: NodeId, command: KeyCommand): Promise<void> {
+    this.#markLeader()
     const { hasWritten = false, ...fields } = this.#run(from, command)
     const reply = { ...replyTo(command, fields.text), ...fields }
     const syncMs = 'syncMs' in command && this.#isReplicaConnected() ? command.syncMs : undefined

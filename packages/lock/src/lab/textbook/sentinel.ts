@@ -23,6 +23,9 @@ const missedMax = 3
 /** `SENTINEL_PING_PERIOD`, and the period of `INFO` while the master is down. */
 const periodMs: Milliseconds = 1_000
 
+/** A replica that is silent for longer is not promoted. */
+const replicaSilenceMsMax: Milliseconds = 5 * periodMs
+
 /**
  * Each state of a failover takes a tick of Sentinel's timer: from the quorum's reply to ODOWN, which asks for votes,
  * then elected, the replica selected, and `REPLICAOF NO ONE` sent.
@@ -36,6 +39,7 @@ export class Sentinel implements Process<Message, NodeId, never> {
   readonly #port: ProcessPort
   readonly #downAfterMs: Milliseconds
   readonly #pace: 'lesson' | 'redis'
+  readonly #failoverTimeoutMs: Milliseconds
   readonly #pingMs: Milliseconds
   #master: NodeId
   #replica: NodeId
@@ -43,19 +47,25 @@ export class Sentinel implements Process<Message, NodeId, never> {
   /** For each server, when the oldest `PING` was sent that it has not answered. */
   readonly #pendingSinceMs = new Map<NodeId, Milliseconds>()
   #nextPingMs = 0
+  #nextFailoverMs = 0
 
-  /** `downAfterMs` is Sentinel's `down-after-milliseconds`. At Redis's pace, it has the periods of `sentinel.c`. */
+  /**
+   * The times are Sentinel's `down-after-milliseconds` and `failover-timeout`. With both, it runs at Redis's pace, with
+   * the periods of `sentinel.c`.
+   */
   constructor(
     context: Context<Message, NodeId, never>,
     master: NodeId,
     replica: NodeId,
     downAfterMs: Milliseconds,
-    pace: 'lesson' | 'redis' = 'lesson',
+    failoverTimeoutMs?: Milliseconds,
   ) {
+    const pace = failoverTimeoutMs === undefined ? 'lesson' : 'redis'
     this.#context = context
     this.#port = new ProcessPort(context)
     this.#downAfterMs = downAfterMs
     this.#pace = pace
+    this.#failoverTimeoutMs = failoverTimeoutMs ?? 0
     this.#pingMs = pace === 'redis' ? Math.min(downAfterMs, periodMs) : downAfterMs / missedMax
     this.#master = master
     this.#replica = replica
@@ -106,8 +116,8 @@ export class Sentinel implements Process<Message, NodeId, never> {
     this.#nextPingMs = this.#port.elapsed() + this.#pingMs * this.#port.random('phase')
     for (;;) {
       await this.#tick()
-      const isDown = (server: NodeId): boolean => this.#silenceOf(server) > this.#downAfterMs
-      if (isDown(this.#master) && !isDown(this.#replica)) await this.#failOver()
+      const isDown = this.#silenceOf(this.#master) > this.#downAfterMs
+      if (isDown && this.#port.elapsed() >= this.#nextFailoverMs) await this.#failOver()
       if (this.#port.elapsed() < this.#nextPingMs) continue
       this.#nextPingMs = this.#port.elapsed() + this.#pingMs
       void this.#pingBoth()
@@ -132,6 +142,11 @@ export class Sentinel implements Process<Message, NodeId, never> {
     await this.#tick()
     const info = this.#port.sleep(periodMs)
     for (let tick = 0; tick < ticksToPromotion; tick++) await this.#tick()
+    if (this.#silenceOf(this.#replica) > Math.min(this.#downAfterMs, replicaSilenceMsMax)) {
+      this.#context.mark('aborted a failover')
+      this.#nextFailoverMs = this.#port.elapsed() + 2 * this.#failoverTimeoutMs
+      return
+    }
     const isPromoted = await this.#promote()
     await info
     await this.#tick()

@@ -18,9 +18,10 @@ function service(id: string, build: ServerDefinition['build']): ServerDefinition
 /** Redlock's independent masters, or one master that may have a replica and Sentinel. */
 function redisServers(config: LockLabConfig): readonly ServerDefinition[] {
   const { textbook, masters, hasReplica, downAfterMs = lessonDownAfterMs } = config
+  const times = redissonTimesOf(config)
   const sentinel: ServerDefinition['build'] = (context) =>
     textbook === undefined
-      ? new Sentinel(context, redisId, replicaId, redissonTimesOf(config).downAfterMs, 'redis')
+      ? new Sentinel(context, redisId, replicaId, times.downAfterMs, times.failoverTimeoutMs)
       : new Sentinel(context, redisId, replicaId, downAfterMs)
   const alone: ServerDefinition['build'] = (context) =>
     new PlainRedis(context, config, true, undefined)

@@ -108,6 +108,7 @@ export const textbookCodes: ReadonlyMap<string, string> = new Map([
   ['let a key expire', 'key-expired'],
   ['kept a key', 'key-kept'],
   ['found the master down', 'master-down'],
+  ['aborted a failover', 'failover-aborted'],
   ['was promoted', 'promoted'],
   ['became a replica', 'demoted'],
 ])

@@ -92,6 +92,7 @@ export const sentences: Sentences = {
   'key-expired': 'The key of the lock {show} has expired',
   'key-kept': 'The key belongs to {@holder}, so {@node} keeps it',
   'master-down': '{@node} declares the master down, and begins a failover',
+  'failover-aborted': '{@node} finds no replica to promote, and aborts the failover',
   promoted: '{@node} becomes the master',
   demoted: '{@node} becomes a replica of the new master',
 

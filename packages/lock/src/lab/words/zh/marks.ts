@@ -16,6 +16,7 @@ export const marks: Sentences = {
   'mark.deleted a key': '删除键',
   'mark.let a key expire': '键到期失效',
   'mark.kept a key': '保留键',
+  'mark.aborted a failover': '放弃主从切换',
   'mark.found the master down': '发现主节点下线',
   'mark.was promoted': '被提升为主节点',
   'mark.became a replica': '成为从节点',

@@ -92,6 +92,7 @@ export const sentences: Sentences = {
   'key-expired': '锁 {show} 的 key 已过期',
   'key-kept': 'key 属于 {@holder}，{@node} 不删除它',
   'master-down': '{@node} 判定主节点下线，开始主从切换',
+  'failover-aborted': '{@node} 找不到可以提升的从节点，放弃本次主从切换',
   promoted: '{@node} 成为主节点',
   demoted: '{@node} 成为新主节点的从节点',
 
