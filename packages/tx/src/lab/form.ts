@@ -148,6 +148,10 @@ export const form: Form<TxLabConfig, TxOp, TxValue> = {
     { mark: 'found a dirty write', text: 'a rollback found a dirty write, and left the row alone' },
     { mark: 'refused a global lock', text: 'the TC refused a global lock that was taken' },
     { mark: 'chose a deadlock victim', text: 'a database broke a deadlock' },
+    {
+      mark: 'ended a lock wait',
+      text: 'a wait for a row lock timed out. Only a timeout ends a deadlock across databases, or the wait for a silent holder',
+    },
     { mark: 'lost a connection', text: 'a database rolled back the branch of a closed connection' },
     { mark: 'gave up', text: 'a database rolled back an idle branch' },
     { mark: 'timed out globally', text: 'the TC rolled back a transaction that had timed out' },

@@ -9,7 +9,7 @@ import { operationsIn } from '@lockstep/sim/internal'
 import { transactionOf } from '../core/transaction-id.ts'
 import { anomaliesIn } from './anomalies.ts'
 import { accounts, openingBalance } from './opening-balances.ts'
-import { verdicts } from './english.ts'
+import { english, verdicts } from './english.ts'
 import type { Audit, Booking, Transferred } from './messages.ts'
 import { banks, type TxOp, type TxValue } from './work.ts'
 
@@ -156,6 +156,12 @@ const checkDecisions: AuditRule = ({ audit, operation, isFinal }) => {
   return verdicts.violated('decisions', { say: 'left-in-doubt', count: length }, [operation])
 }
 
+/** The audit is answered in spite of a row lock, and a transfer would not be. The database's idle timeout may still come. */
+const checkRowLocks: AuditRule = ({ audit, isFinal }) =>
+  isFinal && audit.hasLocks === true && audit.prepared.length === 0
+    ? { is: 'unknown', by: 'row locks', ...english.stated({ say: 'left-locked' }) }
+    : undefined
+
 /** The lab's checkers, most important first. */
 export const judges: readonly Judge<TxOp, TxValue>[] = [
   judgeOf('atomicity', checkAtomicity),
@@ -164,5 +170,6 @@ export const judges: readonly Judge<TxOp, TxValue>[] = [
   judgeOf('reservations', checkReservations),
   judgeOf('isolation', checkDirtyWrites),
   judgeOf('decisions', checkDecisions),
+  judgeOf('row locks', checkRowLocks),
   { name: 'anomalies', judge: checkAnomalies },
 ]

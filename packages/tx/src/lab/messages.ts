@@ -194,6 +194,8 @@ export interface Counted extends Reply {
   readonly bookings: readonly Booking[]
   /** The branches that wait for a decision. */
   readonly prepared: readonly string[]
+  /** Whether a branch holds a row lock for which statements would wait. */
+  readonly hasLocks?: boolean
 }
 
 /** A consistent snapshot of all banks' totals. */
@@ -208,6 +210,7 @@ export interface Audit {
   readonly overwritten?: number
   readonly bookings: readonly Booking[]
   readonly prepared: readonly string[]
+  readonly hasLocks?: boolean
 }
 
 /** A change of one account. */

@@ -1,5 +1,6 @@
 /** 'Behaves like' for transactions. Every number is a default of the original, unless its comment says otherwise. */
 import type { Preset, SettingDeclaration } from '@lockstep/sim'
+import { losesMessages } from '@lockstep/sim/internal'
 import { isSeata, type TxLabConfig } from './config.ts'
 
 /** The library's defaults, and the limits that it sets on a branch's statements and idle time. */
@@ -37,7 +38,7 @@ function named(
   const factor = unit === 's' ? 1_000 : 1
   return {
     name,
-    label,
+    label: `${label} (${name})`,
     ...(unit && { unit }),
     limits: unit === undefined ? [0, 1_000] : [1, (unit === 's' ? 86_400_000 : 3_600_000) / factor],
     isInteger: true,
@@ -70,6 +71,10 @@ const seata: Preset<TxLabConfig> = {
       'With a Raft log, services, several modes or a flaw, Lockstep’s coordinator runs instead.',
     tcp: lostMessages,
   },
+  unmodelledIn: (scenario) => [
+    ...(isSeata(scenario.config) && scenario.flaws.length === 0 ? [] : ['others']),
+    ...(losesMessages(scenario) ? ['tcp'] : []),
+  ],
   config: {
     ...library,
     ...mysqlServer,
@@ -148,6 +153,7 @@ const mysql: Preset<TxLabConfig> = {
     connections: 'Connections are always open, and never run out.',
     tcp: lostMessages,
   },
+  unmodelledIn: (scenario) => (losesMessages(scenario) ? ['tcp'] : []),
   config: { ...library, ...mysqlServer, protocol: 'mysql' },
   timeoutMs,
   settings: [

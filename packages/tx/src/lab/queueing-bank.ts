@@ -8,7 +8,7 @@ import {
   type RecoveredState,
 } from '@lockstep/process'
 import { english } from './english.ts'
-import type { BankRequest, FencedRequest, Refused } from './messages.ts'
+import type { BankRequest, Counted, FencedRequest, Refused } from './messages.ts'
 import { overlaid } from './overlaid-context.ts'
 import { type LockOutcome, RowLocks } from './row-locks.ts'
 
@@ -63,7 +63,7 @@ export class QueueingBank implements Process {
         sendOnceSynced: (to, message) =>
           message.type === 'Changed' && 'xid' in message
             ? context.send(to, message)
-            : context.sendOnceSynced(to, message),
+            : context.sendOnceSynced(to, this.#withLocks(message)),
       }),
     )
   }
@@ -100,6 +100,12 @@ export class QueueingBank implements Process {
 
   view(): unknown {
     return this.#bank.view()
+  }
+
+  /** An audit takes no lock, so it is told whether any row is locked. */
+  #withLocks(message: Message): Message & Pick<Counted, 'hasLocks'> {
+    const hasLocks = message.type === 'Counted' && this.#bank.rowLocks().length > 0
+    return hasLocks ? { ...message, hasLocks } : message
   }
 
   async #serve(from: NodeId, request: Request): Promise<void> {
@@ -141,6 +147,7 @@ export class QueueingBank implements Process {
     this.#context.mark('waits for a row', { branch })
     const outcome = await this.#locks.lock(branch, row)
     if (outcome === 'deadlock') this.#context.mark('chose a deadlock victim', { branch })
+    if (outcome === 'lock-wait-timeout') this.#context.mark('ended a lock wait', { branch })
     return outcome
   }
 

@@ -11,6 +11,7 @@ const codes: ReadonlyMap<string, string> = new Map([
   ['gave up', 'gives-up'],
   ['waits for a row', 'waits-for-row'],
   ['chose a deadlock victim', 'breaks-deadlock'],
+  ['ended a lock wait', 'ends-lock-wait'],
   ['lost a connection', 'loses-connection'],
   ['ignored a repeat', 'ignores-repeat'],
   ['tried', 'tries'],
@@ -45,6 +46,7 @@ export const rareMarks: readonly string[] = [
   'refused a late try',
   'found a dirty write',
   'chose a deadlock victim',
+  'ended a lock wait',
   ...textbookMarks,
 ]
 

@@ -285,7 +285,7 @@ async function audit(
     const isSame = now !== undefined && JSON.stringify(now) === JSON.stringify(before)
     repeats = isSame ? repeats + 1 : 0
     const isOver = port.elapsed() >= deadline
-    const isDecided = now?.prepared.length === 0
+    const isDecided = now?.prepared.length === 0 && now.hasLocks !== true
     if (repeats >= repeatsMin && (isDecided || isOver || !isFinal)) return now
     if (isOver) return undefined
     before = now
@@ -318,6 +318,7 @@ async function count(
     ...(counts.some(({ overwritten }) => overwritten !== undefined) && {
       overwritten: counts.reduce((sum, { overwritten = 0 }) => sum + overwritten, 0),
     }),
+    ...(counts.some(({ hasLocks }) => hasLocks) && { hasLocks: true }),
     bookings: counts.flatMap(({ bookings }) => bookings),
     prepared: [...sagas, ...counts.flatMap(({ prepared }) => prepared)],
   }

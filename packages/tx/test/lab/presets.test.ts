@@ -17,7 +17,7 @@ type Settings = Readonly<Record<string, SettingValue>>
 const exact = { 'net.delaySpreadMs': 0, 'disk.syncSpreadMs': 0 }
 const hotRow = { 'load.accounts': 1, 'load.clients': 8 }
 
-async function experiment(settings: Settings, faults: readonly TimedFault[] = []) {
+async function experiment(settings: Settings, faults: readonly TimedFault[] = [], is = 'holds') {
   const scenario = withSettings(txLab, blankScenario(txLab), { healMs: 3_000, ...settings })
   const result = await run(txLab, { ...scenario, faults })
   const values = result.history.flatMap((event) => (event.type === 'ok' ? [event.value] : []))
@@ -27,7 +27,7 @@ async function experiment(settings: Settings, faults: readonly TimedFault[] = []
   const marks = new Set(
     [...result.trace.events()].flatMap(({ kind, name }) => (kind === 'mark' ? [name] : [])),
   )
-  expect(result.verdict.is).toBe('holds')
+  expect(result.verdict.is).toBe(is)
   return { ...figuresOf(txLab, result).total, reasons: [...reasons], marks }
 }
 
@@ -117,7 +117,11 @@ test('MySQL frees the row of a killed application at once, and keeps that of a l
     healMs: 5_000,
   }
   const crash = (silent: boolean) =>
-    experiment(settings, [{ at: 2_006, do: 'crash', node: 'n1', for: 100, silent }])
+    experiment(
+      settings,
+      [{ at: 2_006, do: 'crash', node: 'n1', for: 100, silent }],
+      silent ? 'unknown' : 'holds',
+    )
   const killed = await crash(false)
   expect([killed.reasons, killed.marks.has('lost a connection')]).toEqual([[], true])
   expect((await crash(true)).reasons).toEqual(['lock wait timeout'])

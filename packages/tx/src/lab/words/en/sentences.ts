@@ -95,6 +95,7 @@ export const sentences: Sentences = {
   commits: '{@node} commits {transaction}',
   'rolls-back': '{@node} rolls back {transaction}',
   'waits-for-row': '{transaction} waits for a row lock at {@node}',
+  'ends-lock-wait': 'At {@node}, the wait of {transaction} for a row lock times out',
   'breaks-deadlock': '{@node} finds a deadlock, and rolls back {transaction}',
   'loses-connection': 'The connection closes, so {@node} rolls back {transaction}',
   'ignores-repeat': '{@node} has already done this for {transaction}, and ignores the request',
@@ -150,6 +151,8 @@ export const sentences: Sentences = {
   'saw-write-cycle': 'Write cycle (G0): the banks applied transfers in opposite orders',
   'saw-other-anomaly': 'Not isolated: the reads show {anomaly}',
   'none-in-doubt': 'Decided: no branch is in doubt',
+  'left-locked':
+    'Progress is undecided: the branch of a silent connection keeps its row lock until the idle timeout (wait_timeout)',
   'left-in-doubt': 'Not decided: {count} {count?branch is|branches are} still in doubt',
 
   // The textbook protocols.

@@ -61,14 +61,18 @@ export const form: Sentences = {
   'setting.rmTimeoutMs': 'RM 与 TC 之间的请求超时',
   'setting.tmTimeoutMs': 'TM 与 TC 之间的请求超时',
   'setting.callTimeoutMs': '服务调用超时',
-  'setting.client.tm.defaultGlobalTransactionTimeout': '全局事务超时',
-  'setting.client.rm.lock.retryInterval': '全局锁的重试间隔',
-  'setting.client.rm.lock.retryTimes': '全局锁的重试次数',
-  'setting.server.recovery.committingRetryPeriod': '二阶段的重试周期',
-  'setting.transport.rpcRmRequestTimeout': 'RM 与 TC 之间的请求超时',
-  'setting.transport.rpcTmRequestTimeout': 'TM 与 TC 之间的请求超时',
-  'setting.innodb_lock_wait_timeout': '行锁等待时间',
-  'setting.wait_timeout': '连接空闲多久后关闭',
+  'setting.client.tm.defaultGlobalTransactionTimeout':
+    '全局事务超时（client.tm.defaultGlobalTransactionTimeout）',
+  'setting.client.rm.lock.retryInterval': '全局锁的重试间隔（client.rm.lock.retryInterval）',
+  'setting.client.rm.lock.retryTimes': '全局锁的重试次数（client.rm.lock.retryTimes）',
+  'setting.server.recovery.committingRetryPeriod':
+    '二阶段的重试周期（server.recovery.committingRetryPeriod）',
+  'setting.transport.rpcRmRequestTimeout':
+    'RM 与 TC 之间的请求超时（transport.rpcRmRequestTimeout）',
+  'setting.transport.rpcTmRequestTimeout':
+    'TM 与 TC 之间的请求超时（transport.rpcTmRequestTimeout）',
+  'setting.innodb_lock_wait_timeout': '行锁等待时间（innodb_lock_wait_timeout）',
+  'setting.wait_timeout': '连接空闲多久后关闭（wait_timeout）',
   'scenario.mysql-mode': 'XA（MySQL 只有这一种模式）',
 
   'unmodelled.seata.statements': '服务和它的数据库是同一个进程，SQL 语句不产生网络往返。',
@@ -102,6 +106,7 @@ export const form: Sentences = {
   'safeguard.ignored a repeat': 'fence 忽略了重复的请求（幂等）',
   'safeguard.found a dirty write': '回滚时发现脏写，没有覆盖该行',
   'safeguard.refused a global lock': 'TC 拒绝授予已被占用的全局锁',
+  'safeguard.ended a lock wait': '行锁等待超时。跨库死锁，或者持锁方失去响应时，等待只能靠超时结束',
   'safeguard.chose a deadlock victim': '数据库解除了死锁',
   'safeguard.lost a connection': '连接断开后，数据库回滚了它的分支',
   'safeguard.gave up': '数据库回滚了空闲的分支',

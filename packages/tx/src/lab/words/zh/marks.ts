@@ -7,6 +7,7 @@ export const marks: Sentences = {
   'mark.rolled back': '回滚',
   'mark.gave up': '自行放弃分支',
   'mark.waits for a row': '等待行锁',
+  'mark.ended a lock wait': '行锁等待超时',
   'mark.chose a deadlock victim': '回滚死锁事务',
   'mark.lost a connection': '连接断开后回滚',
   'mark.ignored a repeat': '忽略重复请求（幂等）',

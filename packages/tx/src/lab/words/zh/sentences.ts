@@ -95,6 +95,7 @@ export const sentences: Sentences = {
   commits: '{@node} 提交 {transaction}',
   'rolls-back': '{@node} 回滚 {transaction}',
   'waits-for-row': '{transaction} 在 {@node} 等待行锁',
+  'ends-lock-wait': '{transaction} 在 {@node} 上等待行锁超时',
   'breaks-deadlock': '{@node} 检测到死锁，回滚 {transaction}',
   'loses-connection': '连接已断开，{@node} 回滚 {transaction}',
   'ignores-repeat': '{@node} 已经处理过 {transaction} 的这个请求，不再重复执行',
@@ -145,6 +146,8 @@ export const sentences: Sentences = {
   'saw-write-cycle': '写循环（G0）：各家银行以相反的顺序执行了转账',
   'saw-other-anomaly': '违反隔离性：读取结果显示出 {anomaly}',
   'none-in-doubt': '均已决议：没有未决的分支事务',
+  'left-locked':
+    '无法判定能否恢复：失去响应的连接上还有分支事务持有行锁，要到空闲超时（wait_timeout）才会释放',
   'left-in-doubt': '仍有未决：{count} 个分支事务还在等待决议',
 
   // The textbook protocols.

@@ -32,6 +32,7 @@ export const translations: Sentences = {
   'checker.money': '资金守恒',
   'checker.reservations': '冻结金额',
   'checker.isolation': '隔离性',
+  'checker.row locks': '行锁',
   'checker.decisions': '决议',
   'checker.anomalies': '隔离异常',
 
