@@ -1,18 +1,20 @@
 /** The first sentence of experiments whose true answers are known from real servers. */
-import { labNamed } from '@lockstep/playground/areas'
+import { labNamed, labs } from '@lockstep/playground/areas'
 import { blankScenario, figuresOf, run, withSettings } from '@lockstep/sim'
-import { withFault } from '@lockstep/sim/internal'
+import { metricsOf, notesOn, withFault } from '@lockstep/sim/internal'
 import { expect, test } from 'vitest'
 
-async function experiment(name, settings, fault?) {
+async function experiment(name, settings, ...faults) {
   const lab = labNamed(name)
-  const set = withSettings(lab, blankScenario(lab), settings)
-  const scenario = fault
-    ? withFault(lab, set, { fault: { at: 6_000, lasts: true, ...fault } })
-    : set
+  const scenario = faults.reduce(
+    (before, fault) => withFault(lab, before, { fault: { at: 6_000, lasts: true, ...fault } }),
+    withSettings(lab, blankScenario(lab), settings),
+  )
   const result = await run(lab, scenario)
   return { ...result, figures: figuresOf(lab, result) }
 }
+
+const kill = (node, more?) => ({ do: 'crash', node, silent: false, ...more })
 
 test.each([
   [
@@ -34,6 +36,26 @@ test.each([
     'a fault without effect on a few operations changes no median',
     ['lock', { workMs: 500, ttlMs: 2_000 }, { do: 'stall', node: 'db', by: 0.001 }],
     /^The median latency (was|stayed)/,
+  ],
+  [
+    'a deadlock among the first transfers is an outage, and no latency',
+    ['tx', { like: 'mysql', 'load.unorderedShare': 1, 'load.accounts': 1 }],
+    /^No operation succeeded for 50 s/,
+  ],
+  [
+    'a slow disk on one follower changes neither reads nor writes',
+    ['zk', {}, { do: 'stall', node: '@follower', by: 0.01 }],
+    /^The median latency stayed at 2.\d ms for get and 7.\d ms for set/,
+  ],
+  [
+    "a killed holder's TTL is not blamed on a master that restarted at the same time",
+    ['lock', { masters: 5 }, kill('@holder', { for: 10 }), kill('r1', { for: 10 })],
+    /^No operation succeeded for 30 s after 2 faults/,
+  ],
+  [
+    'Redis drops a silent replica after its repl-timeout',
+    ['lock', {}, kill('replica', { silent: true })],
+    /^No operation succeeded for (59|6\d) s/,
   ],
 ])('%s', async (_, given, answer) => {
   expect((await experiment(...given)).figures.headline.text).toMatch(answer)
@@ -71,4 +93,75 @@ test('a lab without presets also runs for as long as its settings need', async (
     { do: 'crash', node: 'n1', silent: false },
   )
   expect(scenario.healMs).toBeGreaterThan(36_000)
+})
+
+test("Sentinel's first failover is counted and split, and a restart of the master is none without end", async () => {
+  const settings = { 'down-after-milliseconds': 5_000, checkLockSyncedSlaves: false }
+  const { figures } = await experiment('lock', settings, kill('redis', { for: 10_000 }))
+  expect(figures).toMatchObject({
+    leaderChanges: 1,
+    failovers: [{ detectionMs: expect.closeTo(5_000, -3), after: { node: 'replica' } }],
+  })
+  const restarted = await experiment('lock', settings, kill('redis', { for: 500 }))
+  expect(restarted.figures.failovers).toMatchObject([{ after: { node: 'redis' } }])
+})
+
+test.each(['zk', 'zab', 'raft'])(
+  '%s has no leader for as long as it has no quorum',
+  async (name) => {
+    const down = kill('@follower', { for: 20_000 })
+    const { figures } = await experiment(name, {}, down, down)
+    expect(figures.failovers[0].leaderless.ms).toBeGreaterThan(20_000)
+    // ZooKeeper's clients create their znodes before the faults.
+    for (const outage of Object.values(figures.outages))
+      expect(outage?.ms ?? Number.POSITIVE_INFINITY).toBeGreaterThan(10_000)
+  },
+)
+
+test('no verdict says that a rule holds which an invariant saw broken', async () => {
+  const { verdict, verdicts } = await experiment(
+    'lock',
+    {},
+    { do: 'pause', node: '@holder', for: 35_000 },
+  )
+  expect(verdict.by).toBe('exclusion')
+  expect(verdicts.map(({ fact }) => fact.say)).not.toContain('exclusive')
+})
+
+test.each([
+  ['raft', {}, [{ do: 'lose-disk', node: 'n1', for: 1_000 }], ['etcd.disk']],
+  ['raft', {}, [{ do: 'add', node: 'n4' }], ['etcd.add']],
+  ['raft', {}, [{ do: 'remove', node: '@leader' }], ['etcd.remove']],
+  ['raft', {}, [kill('@leader')], []],
+  ['raft', { like: 'lockstep' }, [{ do: 'add', node: 'n4' }], []],
+  ['zk', { 'net.loss': 0.01 }, [], ['zookeeper.tcp']],
+  ['lock', { store: 'zookeeper' }, [], ['redisson.others']],
+  ['tx', { services: 'chain' }, [], ['seata.others']],
+])('%s with %j and %j says where it leaves its original', async (name, settings, faults, keys) => {
+  const { figures } = await experiment(name, settings, ...faults)
+  const notes = notesOn(figures).filter(({ say }) => say === 'figures.unmodelled')
+  expect(notes.map(({ what }) => what.say)).toEqual(keys.map((key) => `unmodelled.${key}`))
+  expect(metricsOf(figures).unmodelled).toBe(keys.length)
+})
+
+test("work that outlasts the clients' timeout points to that timeout", async () => {
+  const { figures } = await experiment('lock', { workMs: 40_000 })
+  expect(notesOn(figures)).toContainEqual({
+    say: 'figures.gave-up',
+    time: { say: 'figures.s', n: 30 },
+  })
+})
+
+test("a product's settings show its own names, in both languages", () => {
+  const unnamed = labs.flatMap(({ form, words }) =>
+    (form.presets ?? [])
+      .flatMap(({ checked, settings = [] }) => (checked === undefined ? [] : settings))
+      // A name with a unit at its end is one of ours.
+      .filter(({ name }) => !name.endsWith('Ms'))
+      .filter(
+        ({ name, label }) =>
+          ![label, words.zh.translations[`setting.${name}`]].every((text) => text.includes(name)),
+      ),
+  )
+  expect(unnamed).toEqual([])
 })

@@ -66,7 +66,7 @@ export class LiveChecker {
     this.#options = options
     this.#thread = new CheckerThread({ lab, labFile: options.labFile })
     this.#log = new VerdictLog(lab, (index, check) => this.#thread.run(this.#events, index, check))
-    this.#figures = new LiveFigures(world)
+    this.#figures = new LiveFigures(world, options.scenario)
     this.#off = checksOff(lab, options.scenario)
     this.#publish()
   }

@@ -1,11 +1,12 @@
 import type { TraceEvent } from '@lockstep/process'
-import { type Figures, finalReaderId } from '@lockstep/sim'
+import { type Figures, finalReaderId, type ResolvedScenario } from '@lockstep/sim'
 import {
   belongsTo,
   EventCounts,
   figuresFrom,
   safeguardCounts,
   samplesOf,
+  unmodelledIn,
 } from '@lockstep/sim/internal'
 import { faultSpansOf } from './fault-spans.ts'
 import type { LiveWorld } from './world.ts'
@@ -20,6 +21,7 @@ const endings: ReadonlySet<string> = new Set(['ok', 'fail', 'info'])
 /** The figures of a live run, from its first request to its latest response. All pages share one computation. */
 export class LiveFigures {
   readonly #world: LiveWorld
+  readonly #scenario: ResolvedScenario
   readonly #counts: EventCounts
   /** Microseconds. `from` is `undefined` before the first request. */
   #from: number | undefined
@@ -29,9 +31,10 @@ export class LiveFigures {
   #figures: Figures | undefined
   #dueMs = 0
 
-  constructor(world: LiveWorld) {
+  constructor(world: LiveWorld, scenario: ResolvedScenario) {
     const leaderMark = world.lab.form?.leaderMark ?? ''
     this.#world = world
+    this.#scenario = scenario
     // The first election may be over before the cluster serves.
     const { marks, latestMarks } = world.feed
     const election = latestMarks.get(leaderMark)
@@ -69,13 +72,16 @@ export class LiveFigures {
     for (const { type, at, id } of events) if (type !== 'invoke' && at <= to) ended.add(id)
     const history = events.filter(({ id }) => ended.has(id))
     const samples = samplesOf(lab, { history, end: to })
+    const spans = faultSpansOf(faults.applied)
+    const applied = spans.flatMap(({ fault, fromMs: at }) => (fault ? [{ ...fault, at }] : []))
     return figuresFrom({
       samples,
       from: samples[0]?.start ?? to,
       to,
       intervalMsMin,
       counts: this.#counted,
-      faults: faultSpansOf(faults.applied),
+      faults: spans,
+      unmodelled: unmodelledIn(lab, { ...this.#scenario, faults: applied }),
       leadership: { events: this.#counts.leaderEvents, end: feed.now() },
       sites: faults.sites,
       safeguards: safeguardCounts(lab.form?.safeguards, feed.marks),

@@ -11,11 +11,12 @@ export interface Bilingual {
   readonly zh: string
 }
 
-/** Why a fault of the scenario was left out, or for `untimed` and `not-silent`, why it was changed. */
+/** Why a fault of the scenario was left out, or for `untimed`, `not-silent` and `late`, why it was changed. */
 export type FaultReason =
   | 'simulated'
   | 'untimed'
   | 'not-silent'
+  | 'late'
   | 'no-holder'
   | 'not-spare'
   | 'refused'
@@ -64,6 +65,7 @@ export type LiveAdjustment =
         | 'unsynced-writes'
         | 'final-reads'
         | 'pooled'
+        | 'unrefused'
         | 'unsent'
         | 'work-ended'
     }

@@ -5,6 +5,7 @@ const reasons: Readonly<Record<FaultReason, string>> = {
   untimed: 'comes at its time, because only the simulator can count the effects before a crash',
   'not-silent':
     'kills the process instead, so its connections close and the others notice sooner. Pause or isolate it for silence',
+  late: 'may miss, because the role can pass to another node before the fault arrives. Longer work in that role makes a hit more likely',
   'no-holder': 'was skipped, because nobody had the role',
   'not-spare': 'was skipped, because it was not certain that the cluster could spare that disk',
   refused: 'could not be carried out',
@@ -35,6 +36,8 @@ export const adjustments = {
   'slow-restart': 'A restart also takes the time in which a real process boots.',
   'unsynced-writes': 'A crash loses all writes that wait for their sync, and never only some.',
   'final-reads': 'The final reads are not repeated. They take place when the run is concluded.',
+  unrefused:
+    'A server that calls one that is down waits for its timeout, because the links between live nodes report no refused connection.',
   pooled: 'Arrivals wait for a free client, because each live client runs one operation at a time.',
   unsent: 'Some requests of the load were never sent, because their clients were busy.',
   'work-ended':

@@ -194,6 +194,7 @@ export const experiment = {
     cumulative: 'cumulative share of the runs, %',
     unended: (n: number) => `no end in ${runs(n)}`,
     skipped: (n: number) => `a fault was skipped in ${runs(n)}`,
+    unmodelled: (n: number) => `the original may behave differently in ${runs(n)}`,
     withoutSuccess: (n: number) => `no operation succeeded in ${runs(n)}`,
     run: 'Run',
     cancel: 'Cancel',

@@ -37,6 +37,7 @@ export const liveVerdict = {
   missed: (by: string | undefined) =>
     `The lesson's simulation ends in a violation${by === undefined ? '' : ` of “${by}”`}, and this run shows none. Either that check is off in a live run, or the real timing missed its moment.`,
   forgotten: 'This page no longer holds the events of that moment.',
+  noFigures: 'No operation has ended yet.',
   figuresNote:
     'Measured on this server’s processes, from the first request to the latest response. Latency counts from the request.',
 }

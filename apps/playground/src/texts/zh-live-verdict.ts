@@ -32,6 +32,7 @@ export const liveVerdictZh: typeof liveVerdict = {
   missed: (by) =>
     `这节课的模拟会出现违规${by === undefined ? '' : `（${by}）`}，而这次运行没有：可能是真实运行不做这项检查，也可能是真实的时序错过了那个时机。`,
   forgotten: '这个页面已经不再保留那个时刻的事件。',
+  noFigures: '还没有操作结束。',
   figuresNote:
     '在这台服务器的真实进程上测得，从第一个请求起，到最近一次响应止。延迟从发出请求时算起。',
 }

@@ -149,6 +149,19 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
       await expect.poll(() => user.figure('outage'), patiently).toEqual(outages)
     }))
 
+  test('etcd and ZooKeeper are compared over the same time, and on one scale', () =>
+    ask(async (user, page) => {
+      await user.press('Add a fault')
+      await page.locator('.failover').waitFor()
+      await user.press('The same with ZooKeeper')
+      await expect.poll(() => user.figure('leaders'), patiently).toEqual([[1], [1]])
+      expect(await page.getByTestId('differences').innerText()).not.toContain('Duration')
+      const ends = await page
+        .locator('[data-part=retryMs] span')
+        .evaluateAll((bars) => bars.map((bar) => Math.round(bar.getBoundingClientRect().right)))
+      expect(new Set(ends).size).toBe(2)
+    }))
+
   test('does RedLock with five masters survive two restarts?', () =>
     ask(async (user, page) => {
       await user.press('Locks', 'link')

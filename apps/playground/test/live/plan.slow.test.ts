@@ -43,7 +43,9 @@ describe.each(labs)('the plan in the lab $name', (lab) => {
         const scenario = { ...lab.scenario, seed }
         expectUnchanged(scenario)
         const { adjustments } = planOf(lab, scenario)
-        const listed = adjustments.flatMap((one) => (one.type === 'fault' ? [one.number] : []))
+        const listed = adjustments.flatMap((one) =>
+          one.type === 'fault' && one.reason !== 'late' ? [one.number] : [],
+        )
         const expected = writeOut(lab, scenario).faults.flatMap((fault, index) =>
           /throttle|swap-disk|intrude|"inSnapshot":true|"effects":[1-9]/.test(JSON.stringify(fault))
             ? [index + 1]
@@ -149,4 +151,13 @@ test('a lost machine and arrivals without a pool are listed, and the default sit
     { number: 1, reason: 'not-silent' },
   ])
   expect(Object.keys(emulation?.sites ?? {})).toEqual(['east', 'west'])
+})
+
+test("a fault that may come too late for a lock's holder is listed", () => {
+  const lock = labNamed('lock')
+  const faults = ['@master', '@holder'].map((node) => ({ do: 'pause', node, at: 100 }))
+  const { adjustments } = planOf(lock, { ...lock.scenario, faults })
+  expect(adjustments.filter(({ type }) => type === 'fault')).toMatchObject([
+    { number: 2, reason: 'late' },
+  ])
 })

@@ -52,6 +52,7 @@ export function differencesOf(lab: Lab, planned: Planned): readonly LiveAdjustme
     ...only(Object.keys(forced).length > 0, { type: 'forced' }),
     ...only(finalReadsMs.length > 1, { type: 'final-reads' }),
     ...only(hasCrash, { type: 'slow-restart' }),
+    ...only(hasCrash, { type: 'unrefused' }),
     ...only(hasCrash && given.disk.loseAll < 1, { type: 'unsynced-writes' }),
     ...faultDifferences(lab, given),
   ]
@@ -104,14 +105,17 @@ function faultDifferences(lab: Lab, given: ResolvedScenario): readonly LiveAdjus
   const speech = new ScenarioSpeech(lab, given)
   return given.faults.flatMap((fault, index): LiveAdjustment[] => {
     const named = { number: index + 1, fault: speech.both(faultReport(fault)) }
-    return reasonsFor(fault).map((reason) => ({ type: 'fault', ...named, reason }))
+    return reasonsFor(lab, fault).map((reason) => ({ type: 'fault', ...named, reason }))
   })
 }
 
-function reasonsFor(fault: TimedFault): readonly FaultReason[] {
+function reasonsFor({ briefRoles = [] }: Lab, fault: TimedFault): readonly FaultReason[] {
   if (isSimulatedOnly(fault)) return ['simulated']
-  if (fault.do !== 'crash') return []
+  const isBrief = 'node' in fault && briefRoles.some((role) => fault.node === `@${role}`)
+  const late = isBrief ? (['late'] as const) : []
+  if (fault.do !== 'crash') return late
   return [
+    ...late,
     ...((fault.effects ?? 0) > 0 ? (['untimed'] as const) : []),
     ...(fault.silent === true ? (['not-silent'] as const) : []),
   ]

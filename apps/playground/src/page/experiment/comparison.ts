@@ -1,4 +1,4 @@
-import { decodeLink, type Scenario } from '@lockstep/sim'
+import { decodeLink, encodeLink, type Scenario } from '@lockstep/sim'
 import { type Accessor, createEffect, createMemo, createSignal, on, onCleanup } from 'solid-js'
 import type { Measurement } from '../../session/experiment-protocol.ts'
 import type { App } from '../app/context.ts'
@@ -52,10 +52,22 @@ export function createComparison({ model, view }: App, editor: Editor): Comparis
     view.setStudy({ versus: header.link })
     return true
   }
+  const keep = async (lab?: string): Promise<boolean> => {
+    const isKept = await replace(
+      async (current) => lab === undefined || model.openNew(lab, current),
+    )
+    const [a, b] = [scenario(), model.run()?.header.scenario]
+    // B may need longer to get over the faults. Rates can be compared only over the same time.
+    if (isKept && a?.load !== undefined && b !== undefined && b.healMs > a.healMs) {
+      const { healMs, finalReadsMs } = b
+      view.setStudy({ versus: encodeLink({ ...a, healMs, ...(finalReadsMs && { finalReadsMs }) }) })
+    }
+    return isKept
+  }
   return {
     scenario,
     measured,
-    keep: (lab) => replace(async (current) => lab === undefined || model.openNew(lab, current)),
+    keep,
     swap: () =>
       replace((current) => model.open(scenario() ?? current, undefined, model.player.moment.at)),
     end,

@@ -10,6 +10,13 @@ import type { Column } from './column.ts'
 /** The answer of each run, with what a reader must know beside it. */
 export function Answers(props: { columns: readonly Column[] }): JSX.Element {
   const { model } = useApp()
+  const scaleMs = (): number =>
+    Math.max(
+      ...props.columns.map(({ figures }) => {
+        const failover = worstFailover(figures.failovers)
+        return (failover?.leaderless.ms ?? 0) + (failover?.retryMs ?? 0)
+      }),
+    )
   return (
     <Index each={props.columns}>
       {(column) => (
@@ -23,7 +30,7 @@ export function Answers(props: { columns: readonly Column[] }): JSX.Element {
             )}
           </Show>
           <Show when={worstFailover(column().figures.failovers)}>
-            {(failover) => <FailoverParts failover={failover()} />}
+            {(failover) => <FailoverParts failover={failover()} scaleMs={scaleMs()} />}
           </Show>
           <For each={notesOn(column().figures)}>
             {(note) => <p class="meta">{figureSentence(model.run(), note)}</p>}
@@ -34,8 +41,8 @@ export function Answers(props: { columns: readonly Column[] }): JSX.Element {
   )
 }
 
-/** Detection, election and retry, one after the other on a common scale. */
-function FailoverParts(props: { failover: Failover }): JSX.Element {
+/** Detection, election and retry, one after the other on the scale of all compared runs. */
+function FailoverParts(props: { failover: Failover; scaleMs: number }): JSX.Element {
   const parts = createMemo(() => {
     const { detectionMs, electionMs, retryMs, leaderless } = props.failover
     const all = [
@@ -49,8 +56,7 @@ function FailoverParts(props: { failover: Failover }): JSX.Element {
       hasEnded: leaderless.hasEnded || index < known.length - 1,
     }))
   })
-  const percent = (ms: number): string =>
-    `${(100 * ms) / (props.failover.leaderless.ms + (props.failover.retryMs ?? 0) || 1)}%`
+  const percent = (ms: number): string => `${(100 * ms) / (props.scaleMs || 1)}%`
   return (
     <dl class="failover">
       <For each={parts()}>

@@ -4,6 +4,7 @@ import type { Figures } from '@lockstep/sim'
 import { createMemo, createSignal, type JSX, onCleanup, Show } from 'solid-js'
 import type { LocalizedMessage } from '../../session/protocol.ts'
 import { useApp } from '../app/context.ts'
+import { FigureAdjustments } from '../live/adjustments.tsx'
 import { liveVerdictTexts } from '../live/verdict-texts.ts'
 import { localizedError } from '../session/session.ts'
 import { texts, translateMessage } from '../texts.ts'
@@ -49,11 +50,15 @@ export function LiveFigures(): JSX.Element {
       data-testid="live-figures"
     >
       <Show when={problem()}>{(message) => <p role="alert">{translateMessage(message())}</p>}</Show>
-      <Show when={figures()} fallback={<p class="empty">{texts.loading}</p>}>
+      <Show
+        when={figures()?.total.count}
+        fallback={<p class="empty">{figures() ? liveVerdictTexts.noFigures : texts.loading}</p>}
+      >
         <OverTime columns={columns()} />
         <div class="tables">
           <section class="summary">
             <Answers columns={columns()} />
+            <FigureAdjustments message={model.live.session()?.latest('adjustments')} />
             <Splits columns={columns()} />
             <FigureTable columns={columns()} />
           </section>

@@ -32,8 +32,13 @@ export function hasNoSuccess({ total }: Figures): boolean {
 }
 
 /** What a median or a verdict over several runs would hide. */
-export function caveatText({ withSkippedFaults, withoutSuccess }: Caveats): string {
+export function caveatText({
+  withSkippedFaults,
+  withUnmodelled = 0,
+  withoutSuccess,
+}: Caveats): string {
   return words.list([
+    ...(withUnmodelled === 0 ? [] : [words.vary.unmodelled(withUnmodelled)]),
     ...(withSkippedFaults === 0 ? [] : [words.vary.skipped(withSkippedFaults)]),
     ...(withoutSuccess === 0 ? [] : [words.vary.withoutSuccess(withoutSuccess)]),
   ])
@@ -85,6 +90,7 @@ function ownLabels(): Readonly<Record<string, string>> {
     lateAnswers: figures.late,
     leaderChanges: figures.leaderChanges,
     skippedFaults: figures.skipped,
+    unmodelled: words.preset.unmodelled,
     'messages.perOperation': figures.messages,
     'syncs.perOperation': figures.syncs,
   }
