@@ -54,17 +54,19 @@ export class DiskFaults {
     this.#nodes.set(id, raft)
     if (!this.#caughtUp.has(id)) this.#noteProgress(id, raft)
     this.#lastLeaders.stepped(id, raft)
-    if (raft.role !== 'leader') return
-    this.#hasHadLeader = true
     const { log, commit } = raft
+    const isLeader = raft.role === 'leader'
+    // A leader can crash within the step that sends a change, and then only the others' logs show it.
+    if (log.configurationIndex > this.#commit && (isLeader || !this.#swapped.has(id)))
+      this.#proposedVoters.set(log.groups, log.configurationIndex)
+    if (!isLeader) return
+    this.#hasHadLeader = true
     if (commit > this.#commit) {
       this.#commit = commit
       this.#committedVoters = groupsOf(log.configurationAt(commit))
       for (const [voters, index] of this.#proposedVoters)
         if (index <= commit) this.#proposedVoters.delete(voters)
     }
-    if (log.configurationIndex > this.#commit)
-      this.#proposedVoters.set(log.groups, log.configurationIndex)
   }
 
   given(id: NodeId, disk: GivenDisk): void {
