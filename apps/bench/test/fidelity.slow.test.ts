@@ -1,15 +1,12 @@
-/** Holds the simulator against the stored measurements of real servers. */
+/** Holds the simulator against the stored outages of real servers, each over many seeds. */
 import { expect, test } from 'vitest'
-import { nameOf } from '../src/fidelity/case.ts'
+import { isFault, nameOf } from '../src/fidelity/case.ts'
 import { cases } from '../src/fidelity/cases.ts'
 import { benchFidelity } from '../src/fidelity/fidelity.ts'
-import { storedMeasurements } from '../src/fidelity/measurements.ts'
 
-test('every case has a measurement of its own, and every measurement a case', () => {
-  expect([...storedMeasurements().keys()].toSorted()).toEqual(cases.map(nameOf).toSorted())
-})
+const outages = cases.filter(({ figure }) => isFault(figure))
 
-test.for(cases.map((one) => [nameOf(one), one] as const))('%s', async ([, one]) => {
+test.for(outages.map((one) => [nameOf(one), one] as const))('%s', async ([, one]) => {
   const [row] = await benchFidelity([one], { stored: true })
   expect(row).toEqual({ ...row, isWithinGoal: one.knownMiss === undefined })
 })

@@ -9,8 +9,6 @@ const listed = { ...zookeeper, knowsAllServers: true } as const
 
 const commandTimeout =
   "The lab's client waits out Redisson's command timeout of 3 s twice, and the real side's client is not Redisson."
-const twoOutcomes =
-  'The outage is about 11 s or about 21 s on both sides. Half of the seeds have the longer one, and most real trials.'
 const slowExit =
   'A real shutdown costs about half a second more than a kill, and a simulated server exits at once.'
 const shortSample =
@@ -60,7 +58,7 @@ export const cases: readonly FidelityCase[] = [
   { ...listed, figure: 'kill' },
   { ...listed, figure: 'freeze' },
   { ...listed, figure: 'shutdown', knownMiss: slowExit },
-  { ...listed, figure: 'partition', knownMiss: twoOutcomes },
+  { ...listed, figure: 'partition' },
 
   { ...redis, figure: 'write' },
   { ...redis, figure: 'write', clients: 'b', delayMs: 50 },

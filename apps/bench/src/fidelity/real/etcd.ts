@@ -1,11 +1,10 @@
-import { once } from 'node:events'
 import type { ClientHttp2Session } from 'node:http2'
 import type { Socket } from 'node:net'
 import { freePorts } from '@lockstep/servers'
 import { bytesField, type Fields, fieldsOf, numberField } from '../../grpc.ts'
 import { call, callOnce, openConnection } from '../../grpc-calls.ts'
 import { at, type Deployment, type Operation, startOn, type Trial, until } from './deployment.ts'
-import { type Machine, machinesAt } from './network.ts'
+import { firstBytesOf, type Machine, machinesAt } from './network.ts'
 
 const urlOf = (port: number): string => `http://127.0.0.1:${port}`
 
@@ -55,9 +54,7 @@ export async function deployEtcd(trial: Trial): Promise<Deployment> {
 
 /** The member id in a peer's first request. The probes of a peer's health have none. */
 async function senderOf(socket: Socket): Promise<string> {
-  await once(socket, 'readable')
-  const head: Buffer | null = socket.read()
-  if (head === null) throw new Error('The peer has closed its connection.')
+  const head = await firstBytesOf(socket)
   socket.unshift(head)
   return /^X-Server-From: (\w+)/im.exec(head.toString('latin1'))?.[1] ?? ''
 }

@@ -1,3 +1,5 @@
+import { once } from 'node:events'
+import type { Socket } from 'node:net'
 import {
   type DelayingProxy,
   type DelayingProxyOptions,
@@ -68,4 +70,12 @@ export class Network implements AsyncDisposable {
 export interface PlacedPort {
   readonly machine: Machine
   readonly port: number
+}
+
+/** Takes the first bytes from a connection. The caller puts them back with `unshift`. */
+export async function firstBytesOf(socket: Socket): Promise<Buffer> {
+  await once(socket, 'readable')
+  const head: Buffer | null = socket.read()
+  if (head === null) throw new Error('The peer has closed its connection.')
+  return head
 }

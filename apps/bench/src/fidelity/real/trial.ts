@@ -38,7 +38,10 @@ export interface RealResult {
   readonly values: readonly (number | null)[]
 }
 
-const deployers = {
+/** Each starts the servers and clients of one system. */
+export const deployers: Readonly<
+  Record<ResolvedCase['system'], (trial: Trial) => Promise<Deployment>>
+> = {
   etcd: deployEtcd,
   zookeeper: deployZooKeeper,
   redis: deployRedis,

@@ -1,5 +1,6 @@
 import { EventEmitter, once } from 'node:events'
 import { writeFile } from 'node:fs/promises'
+import type { Socket } from 'node:net'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { assert } from '@lockstep/process'
@@ -12,7 +13,7 @@ import {
 } from '@lockstep/servers'
 import { delayBetween } from '../case.ts'
 import { at, type Deployment, type Operation, startOn, type Trial } from './deployment.ts'
-import { type Machine, machinesAt } from './network.ts'
+import { firstBytesOf, type Machine, machinesAt } from './network.ts'
 
 const jvmFlags = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1']
 /** A learner dials its leader five times, 100 ms apart (`Learner.connectToLeader`). */
@@ -93,15 +94,37 @@ async function linkToPeers(
   self: Member,
   members: readonly Member[],
 ): Promise<string> {
-  const host = `127.0.1.${self.id}`
+  const host = proxyHostOf(self)
   const peers = members.filter((member) => member !== self)
-  for (const { machine, quorumPort, electionPort } of peers) {
+  for (const peer of peers) {
+    const { machine, quorumPort, electionPort } = peer
     const through = (port: number) => ({ to: port, listen: { host, port } })
     await network.link(self.machine, machine, { ...through(quorumPort), redial })
-    await network.link(self.machine, machine, through(electionPort))
+    await network.proxy({
+      ...through(electionPort),
+      pathOf: async (socket) => {
+        await translateGreeting(socket, peer)
+        return network.path(() => self.machine, machine)
+      },
+    })
   }
   const lines = [`127.0.0.1 localhost zk${self.id}`, ...peers.map(({ id }) => `${host} zk${id}`)]
   return lines.join('\n')
+}
+
+function proxyHostOf({ id }: Member): string {
+  assert(id <= 9, 'the address is as long as the one that it replaces in a greeting')
+  return `127.0.1.${id}`
+}
+
+/**
+ * A connection for elections begins with the sender's IP address, and a receiver with a higher id closes it and dials
+ * that address. It must lead to the receiver's own proxy, or the votes would have no delay and cross a partition.
+ */
+async function translateGreeting(socket: Socket, receiver: Member): Promise<void> {
+  const greeting = (await firstBytesOf(socket)).toString('latin1')
+  const translated = greeting.replace('127.0.0.1:', `${proxyHostOf(receiver)}:`)
+  socket.unshift(Buffer.from(translated, 'latin1'))
 }
 
 /** Starts one JVM with a session for each list of ports. */
