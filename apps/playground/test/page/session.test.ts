@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { SessionClient } from '../../src/page/session/session.ts'
+import { SessionClient, type SessionListener } from '../../src/page/session/session.ts'
 import type { Listener } from '../../src/page/session/transport.ts'
 import { labNamed } from '../../src/areas.ts'
-import type { FromSession, ToSession } from '../../src/session/protocol.ts'
+import { type FromSession, protocolVersion, type ToSession } from '../../src/session/protocol.ts'
 import { Page } from '../session/page.ts'
 
 const scenario = labNamed('idgen').experiments[0]?.scenario
@@ -14,7 +14,7 @@ const [welcome, ...run] = page.messages
 const traceHash = page.judged?.traceHash
 
 /** A client whose session is played by the test. */
-function connected() {
+function connected(status: SessionListener['status'] = () => {}) {
   const sent: ToSession[] = []
   const heard: FromSession['type'][] = []
   let session: Listener | undefined
@@ -23,7 +23,7 @@ function connected() {
       session = listener
       return { send: (request) => sent.push(request), close: () => {} }
     },
-    { status: () => {}, speech: () => {}, message: ({ type }) => heard.push(type) },
+    { status, speech: () => {}, message: ({ type }) => heard.push(type) },
   )
   const translate = (message: FromSession | undefined): void => message && session?.message(message)
   const sayRun = (request: number): void => {
@@ -83,5 +83,44 @@ describe('a client that shows a stored run', () => {
     await expect(edit).rejects.toMatchObject({ code: 'not-downloaded' })
     expect(sent).toHaveLength(1)
     expect(heard).toContain('refused')
+  })
+})
+
+describe('a client whose session is slow', () => {
+  const actions = fc.array(fc.constantFrom('tell', 'undo', 'respond' as const), { maxLength: 60 })
+
+  test('has one caption in flight at most, holds up nothing else, and ends with the newest one', () => {
+    fc.assert(
+      fc.property(actions, (script) => {
+        const { client, sent, say } = connected()
+        say(welcome)
+        let responded = 0
+        const respond = () => {
+          const asked = sent[responded]
+          if (asked === undefined) return false
+          responded++
+          say({ type: 'done', request: asked.request, text: '' })
+          return true
+        }
+        const captions = (from: number) => sent.slice(from).filter((one) => one.type === 'tell')
+        for (const [row, type] of script.entries()) {
+          if (type === 'respond') respond()
+          else client.request(type === 'tell' ? { type, row } : { type }).catch(() => {})
+          expect(captions(responded).length).toBeLessThanOrEqual(1)
+          if (type === 'undo') expect(sent.at(-1)?.type).toBe('undo')
+        }
+        while (respond());
+        expect(captions(0).at(-1)?.row ?? -1).toBe(script.lastIndexOf('tell'))
+      }),
+    )
+  })
+
+  test('attaches to its live run before it sends what was typed while it connected', () => {
+    const { client, sent, say } = connected((status) => {
+      if (status === 'ready') void client.request({ type: 'attach', run: 'a-run' })
+    })
+    void client.request({ type: 'operate', at: 0, line: 'put x 1' })
+    say({ type: 'ready', version: protocolVersion })
+    expect(sent.map(({ type }) => type)).toEqual(['attach', 'operate'])
   })
 })

@@ -83,6 +83,8 @@ export class SessionClient {
   #opened = 0
   /** Why the session could not catch up. It then still has an earlier run. */
   #catchUpError: RefusedError | undefined
+  /** The number of the last request for a caption that was sent. */
+  #sentCaption = 0
   #isReady = false
   #transport: Transport | undefined
   #retry: ReturnType<typeof setTimeout> | undefined
@@ -111,7 +113,10 @@ export class SessionClient {
       }
       const number = ++this.#request
       this.#pending.set(number, { resolve, reject })
-      this.#queue.push({ request: { ...request, request: number } })
+      const queued = { request: { ...request, request: number } }
+      // What was queued while the client reconnected is meant for the run that it now attaches to.
+      if (request.type === 'attach') this.#queue.unshift(queued)
+      else this.#queue.push(queued)
       this.#flush()
     })
   }
@@ -169,10 +174,18 @@ export class SessionClient {
     this.#pending.delete(request)
   }
 
+  /**
+   * A caption waits for the one in flight. Behind a slow link they would pile up, and a live run would refuse the
+   * user's next action, because it limits the requests of a page.
+   */
   #flush(): void {
     while (this.#isReady && this.#catchUp === undefined) {
-      const { request, catchUp } = this.#queue.shift() ?? {}
-      if (request === undefined) return
+      const isCaptionInFlight = this.#pending.has(this.#sentCaption)
+      const next = this.#queue.find(({ request }) => request.type !== 'tell' || !isCaptionInFlight)
+      if (next === undefined) return
+      this.#queue = this.#queue.filter((queued) => queued !== next)
+      const { request, catchUp } = next
+      if (request.type === 'tell') this.#sentCaption = request.request
       this.#catchUp = catchUp
       if (this.#catchUpError !== undefined && runRequests.has(request.type))
         this.#refuse(request, this.#catchUpError)
