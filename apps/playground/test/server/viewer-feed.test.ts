@@ -129,3 +129,26 @@ test('a page never gets a hidden message, and the whole history only once', () =
     room.publish(kind)
   expect(page.got.map(({ kind }) => kind)).toEqual(['history', 'judged', 'judged'])
 })
+
+test.prop([
+  fc.array(fc.record({ ms: fc.nat(6_000), reads: fc.nat(4), sumsUp: fc.boolean() }), {
+    minLength: 1,
+    maxLength: 200,
+    size: 'max',
+  }),
+])('a page that skips ahead learns of every operation, by itself or from a history', (script) => {
+  const room = new Classroom()
+  const page = room.join()
+  for (const { ms, reads, sumsUp } of script) {
+    room.step(ms)
+    room.publish('operations')
+    if (sumsUp) room.publish('history')
+    page.read(reads)
+  }
+  room.publish('history')
+  page.read(Number.POSITIVE_INFINITY)
+  const inHistory = Math.max(...page.of('history').map(({ row }) => row))
+  const alone = new Set(page.of('operations').map(({ row }) => row))
+  const missed = script.map((_, at) => at + 1).filter((row) => row > inHistory && !alone.has(row))
+  expect(missed).toEqual([])
+})

@@ -38,6 +38,13 @@ export interface Entry {
   readonly isOptional: boolean
 }
 
+/** The newest frame of a kind that replaces its predecessor. */
+export interface LatestFrame {
+  readonly frame: Frame
+  /** The frame is newer than the entries before this position. */
+  readonly position: number
+}
+
 /** A place where a page can begin, and the extent of the run before it. */
 interface Start extends Extent {
   readonly position: number
@@ -48,8 +55,7 @@ interface Start extends Extent {
  * page costs no memory, and one that does not read holds nothing back.
  */
 export class FrameLog {
-  /** The newest frame of each kind that replaces its predecessor. */
-  readonly latest: Map<Kind, Frame> = new Map()
+  readonly latest: Map<Kind, LatestFrame> = new Map()
   readonly #options: FrameLogOptions
   readonly #entries: Entry[] = []
   /** The start of the run while it is kept, and then the keyframes. Never empty. */
@@ -83,13 +89,14 @@ export class FrameLog {
   }
 
   append(kind: Kind, frame: Frame, rows: number, at: number): void {
+    const position = this.first + this.#entries.length
     if (!cumulative.has(kind)) {
-      this.latest.set(kind, frame)
+      this.latest.set(kind, { frame, position })
       return
     }
     const isOptional = kind === 'keyframe' && !this.#exceeds(this.#generation, 'generation')
     if (kind === 'keyframe') {
-      this.#starts.push({ ...this.#total, position: this.first + this.#entries.length })
+      this.#starts.push({ ...this.#total, position })
       if (!isOptional) this.#generation = this.#total
     }
     this.#entries.push({ frame, at, isOptional })

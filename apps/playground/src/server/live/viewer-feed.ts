@@ -33,7 +33,10 @@ export class ViewerFeed {
   readonly #options: ViewerFeedOptions
   /** Weak, so that a page that has stopped reading keeps no frame alive. */
   #sent = new WeakSet<Frame>()
+  /** The kinds of which the page has a frame that is no older than its start. */
   readonly #sentKinds = new Set<Kind>()
+  /** Where the page began, or last skipped to. */
+  #start: number
   #position: number
   #isAtStart = true
   #begunAt: number
@@ -41,7 +44,8 @@ export class ViewerFeed {
 
   constructor(options: ViewerFeedOptions) {
     this.#options = options
-    this.#position = options.log.startWithin(options.backlogBytes)
+    this.#start = options.log.startWithin(options.backlogBytes)
+    this.#position = this.#start
     this.#begunAt = options.now()
   }
 
@@ -65,7 +69,8 @@ export class ViewerFeed {
     if (this.#position >= log.newestStart) return
     const entry = log.entry(this.#position)
     if (entry !== undefined && now() - Math.max(entry.at, this.#begunAt) <= lagMsMax) return
-    this.#position = log.newestStart
+    this.#start = log.newestStart
+    this.#position = this.#start
     this.#isAtStart = true
     this.#begunAt = now()
     this.#sent = new WeakSet()
@@ -74,11 +79,12 @@ export class ViewerFeed {
 
   #nextLatest(): Frame | undefined {
     const { log, hidden, once } = this.#options
-    for (const [kind, frame] of log.latest) {
+    for (const [kind, { frame, position }] of log.latest) {
       if (hidden.has(kind) || this.#sent.has(frame)) continue
       if (once.has(kind) && this.#sentKinds.has(kind)) continue
       this.#sent.add(frame)
-      this.#sentKinds.add(kind)
+      // An older frame lacks what happened between it and the start, so the page gets the next one too.
+      if (position >= this.#start) this.#sentKinds.add(kind)
       return frame
     }
     return undefined
