@@ -1,6 +1,6 @@
 import { startTcpProxy } from '@lockstep/servers'
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { builtPage, startServer } from '../../src/server/server.ts'
 import { en } from '../../src/texts/en.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
@@ -10,17 +10,17 @@ const secret = 'the-secret-of-this-test'
 describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
   let playground: Playground
 
-  beforeAll(async () => {
+  // A shared run outlives its pages, so each test has a server of its own.
+  beforeEach(async () => {
     const options = { host: '127.0.0.1', port: 0, page: builtPage, live: true, secret }
     playground = await Playground.on(await startServer(options))
   })
 
-  afterAll(() => playground.end())
+  afterEach(() => playground.end())
 
   /** Each page is a browser profile of its own. */
   async function visit(url: string, errors: string[]): Promise<Page> {
     const page = await playground.newPage()
-    onTestFinished(() => page.close())
     // On busy cores, processes take long to start.
     page.setDefaultTimeout(120_000)
     page.on('pageerror', (error) => errors.push(error.message))
@@ -39,9 +39,23 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
     await page.getByTestId('console-run').click()
   }
 
+  /** Resolves with the outcome of a page's first operation. Without one, the error has what the console says. */
+  async function operate(page: Page, line: string): Promise<string | null> {
+    await type(page, line)
+    const ended = page.getByTestId('console-output').locator('li:not([data-outcome=invoke])')
+    return ended.getAttribute('data-outcome').catch(async (cause) => {
+      const said = await page.getByRole('region', { name: en.console.title }).innerText()
+      throw new Error(`'${line}' got no outcome. The console says: ${said}`, { cause })
+    })
+  }
+
   test('shares the live shop: a guest buys and kills a leader, a viewer only sees it, and all get one verdict', async () => {
     const errors: string[] = []
     const owner = await visit(`${playground.url}?view=experiment&lab=shop#secret=${secret}`, errors)
+    // The manual's advice for a class: the load's buyers would compete with the students.
+    await owner.getByRole('heading', { name: 'Load', exact: true }).click()
+    await owner.getByRole('combobox', { name: 'Kind of load' }).selectOption({ label: 'None' })
+    await owner.getByText('No client asks anything in this run.').first().waitFor()
     await owner.getByTestId('go-live').click()
     await owner.waitForURL(/live=/)
     expect(owner.url()).not.toContain(secret)
@@ -56,8 +70,7 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
     await guest.keyboard.press('Enter')
     const leader = guest.locator('[data-group=zookeeper] [data-role=leader]').first()
     await leader.waitFor()
-    await type(guest, 'buy 1')
-    await guest.getByTestId('console-output').locator('li:not([data-outcome=invoke])').waitFor()
+    await operate(guest, 'buy 1')
     const victim = (await leader.getAttribute('data-node')) ?? ''
     await leader.click()
     await guest
@@ -106,8 +119,7 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
     proxy.heal()
     await guest.getByText(en.stage.lost).waitFor({ state: 'detached' })
     await guest.getByTestId('viewers').getByText('2 viewers').waitFor()
-    await type(guest, 'put back 1')
-    await guest.getByTestId('console-output').locator('[data-outcome=ok]').waitFor()
+    expect(await operate(guest, 'put back 1')).toBe('ok')
 
     await guest.getByTestId('go-live').click()
     await guest.getByTestId('trace-hash').waitFor()
