@@ -55,7 +55,7 @@ export function judge<Config, Op, Value>(
     return [...judged, invariants, cutShortVerdict(evidence) ?? lastingVerdict(lab.judges)]
   const others = [
     ...(lab.demands ?? []).map((demand) => demand.judge(history, scenario, messages)),
-    ...[cutShortVerdict(evidence) ?? progressVerdict(history, evidence) ?? []].flat(),
+    cutShortVerdict(evidence) ?? progressVerdict(history, evidence),
   ]
   // The first verdict summarizes a passing run, so it must not hide that safety was not checked.
   return isUnchecked ? [invariants, ...others] : [...judged, ...others, invariants]
@@ -126,26 +126,24 @@ function cutShortVerdict({ escaped, limit, impossible }: Evidence): Verdict | un
 }
 
 /** A run that ended before its settings allow a recovery has shown no lack of progress. */
-function progressVerdict(history: History, evidence: Evidence): Verdict | undefined {
+function progressVerdict(history: History, evidence: Evidence): Verdict {
+  if (evidence.hasLostQuorum === true)
+    return { is: 'holds', ...english.stated({ say: 'no-quorum-safety-only' }) }
   const verdict = livenessVerdict(history, evidence)
   const { lackedMs: ms } = evidence
-  if (ms === undefined || verdict?.is !== 'violated' || !hasFailedReads(history)) return verdict
+  if (ms === undefined || verdict.is !== 'violated' || !hasFailedReads(history)) return verdict
   const text =
     'The run ended before the {ms} ms that these settings may need to recover, so progress is undecided'
   return { is: 'unknown', by: 'liveness', ...english.stated(worded('sim.too-early', text, { ms })) }
 }
 
-/**
- * After the heal every client must finish, every final read must succeed, and every replica must catch up.
- * `undefined` if the cluster has lost its quorum, because no progress is promised then.
- */
+/** After the heal every client must finish, every final read must succeed, and every replica must catch up. */
 export function livenessVerdict(
   history: History,
-  evidence: Pick<Evidence, 'unfinished' | 'lagging' | 'steps' | 'hasLostQuorum'>,
-): Verdict | undefined {
+  evidence: Pick<Evidence, 'unfinished' | 'lagging' | 'steps'>,
+): Verdict {
   const { unfinished, lagging = [], steps } = evidence
   const by = 'liveness'
-  if (evidence.hasLostQuorum === true) return undefined
   const ends = new Map(history.map(({ id, type }) => [id, type]))
   const invoked = history.filter(({ type }) => type === 'invoke')
   if (unfinished.length > 0) {

@@ -34,6 +34,7 @@ test('a change of the voters counts although its leader crashed while sending it
   const result = await crashAfter(2)
   expect(result.marks.get('needs recovery')).toBeGreaterThan(0)
   expect([result.verdict.is, judgesProgress(result)]).toEqual(['holds', false])
+  expect(result.verdicts.map(({ fact }) => fact.say)).toContain('no-quorum-safety-only')
 })
 
 test('a change that reached nobody leaves progress promised', async () => {

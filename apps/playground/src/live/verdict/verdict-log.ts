@@ -69,7 +69,7 @@ export class VerdictLog {
   }
 }
 
-function livenessOf(history: History): Verdict | undefined {
+function livenessOf(history: History): Verdict {
   const open = new Map<number, NodeId>()
   for (const { type, id, client } of history) {
     if (type === 'invoke') open.set(id, client.replace(/\..*/, ''))

@@ -197,7 +197,7 @@ function Reasons(props: { editor: Editor }): JSX.Element {
   const { model, view } = useApp()
   const verdicts = (): readonly Verdict[] => {
     const { verdict, verdicts: all = [] } = model.recording.judged() ?? {}
-    const partial = all.filter(({ fact }) => fact?.say === 'lasting-safety-only')
+    const partial = all.filter(({ fact }) => fact?.say.endsWith('-safety-only'))
     return verdict === undefined
       ? []
       : [verdict, ...partial.filter(({ text }) => text !== verdict.text)]

@@ -91,7 +91,7 @@ export const commonSentencesEn: Sentences = {
   'target-leader': 'the leader',
   'target-follower': 'a follower',
   'target-holder': "the lock's holder",
-  'target-master': 'the Redis master',
+  'target-master': 'the current master',
   'target-zookeeper-leader': "ZooKeeper's leader",
   'target-raft-leader': 'the Raft leader',
   'target-reader': 'the service that has read the stock',
@@ -115,6 +115,7 @@ export const commonSentencesEn: Sentences = {
   lagging: 'Not live: {@nodes} did not catch up after the heal',
   'lasting-safety-only':
     'Progress was not judged: a fault still lasts, so the final reads were left out',
+  'no-quorum-safety-only': 'Progress was not judged: the lost disks have left no quorum',
   'lasting-undecided':
     'Undecided: the checkers need the final reads, which begin only when no fault lasts',
   unanswered: 'Not live: {@clients} got no answer in time after the heal',

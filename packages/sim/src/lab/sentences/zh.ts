@@ -91,7 +91,7 @@ export const commonSentencesZh: Sentences = {
   'target-leader': '当前的 Leader',
   'target-follower': '一个 Follower',
   'target-holder': '锁的持有者',
-  'target-master': 'Redis 主节点',
+  'target-master': '当前的主节点',
   'target-zookeeper-leader': 'ZooKeeper 的 Leader',
   'target-raft-leader': 'Raft 的 Leader',
   'target-reader': '刚读完库存的服务',
@@ -120,6 +120,7 @@ export const commonSentencesZh: Sentences = {
   'reads-failed': '不满足活性：故障恢复后，{all} 次最终读取中有 {reads} 次失败',
   lagging: '不满足活性：故障恢复后，{@nodes} 没有追上其他副本',
   'lasting-safety-only': '没有检查活性：仍有故障在持续，因此没有执行最终读取',
+  'no-quorum-safety-only': '没有检查活性：磁盘丢失后，集群已凑不齐多数派',
   'lasting-undecided': '无法判定：检查器需要最终读取，而它要等所有故障结束后才开始',
   unanswered: '不满足活性：故障恢复后，{@clients} 没有按时得到响应',
 
