@@ -48,9 +48,14 @@ test.each([
     /^The median latency stayed at 2.\d ms for get and 7.\d ms for set/,
   ],
   [
-    "a killed holder's TTL is not blamed on a master that restarted at the same time",
+    "a killed holder's TTL is not blamed only on a master that restarted at the same time",
     ['lock', { masters: 5 }, kill('@holder', { for: 10 }), kill('r1', { for: 10 })],
-    /^No operation succeeded for 30 s after 2 faults/,
+    /^No operation succeeded for 30 s after n\d's process was killed and r1's process was killed/,
+  ],
+  [
+    'more than two faults are counted',
+    ['raft', {}, kill('n1'), kill('n2'), kill('n3')],
+    /^No operation succeeded for at least [\d.]+ s after 3 faults/,
   ],
   [
     'Redis drops a silent replica after its repl-timeout',

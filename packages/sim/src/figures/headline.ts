@@ -179,8 +179,21 @@ function causeOf(
 ): Fact {
   const begun = faults.filter((one) => one.fromMs <= toMs)
   const inForce = begun.filter((one) => (one.toMs ?? toMs) >= fromMs - (toMs - fromMs))
-  if (inForce.length > 1) return { say: 'figures.cause-several', count: inForce.length }
-  const { fault, fromMs: atMs = 0, toMs: endMs } = inForce[0] ?? begun.at(-1) ?? faults[0] ?? {}
+  if (inForce.length > 2) return { say: 'figures.cause-several', count: inForce.length }
+  const [one = begun.at(-1) ?? faults[0], other] = inForce
+  const first = faultCause(one, fromMs, toMs, events)
+  if (other === undefined) return first
+  return { say: 'figures.cause-two', first, second: faultCause(other, fromMs, toMs, events) }
+}
+
+/** One fault as the cause of what happened in a span. */
+function faultCause(
+  span: FaultSpan | undefined,
+  fromMs: Milliseconds,
+  toMs: Milliseconds,
+  events: readonly LeaderEvent[],
+): Fact {
+  const { fault, fromMs: atMs = 0, toMs: endMs } = span ?? {}
   const other = { say: 'figures.cause-other', time: timeFact({ ms: atMs }) }
   if (fault?.do === 'partition') return { say: 'figures.cause-partition' }
   if (fault?.do === 'cut')

@@ -42,6 +42,7 @@ const en = {
   'figures.cause-cut': 'the link from {@from} to {@to} was cut',
   'figures.cause-partition': 'the network was partitioned',
   'figures.cause-return': '{@node} came back',
+  'figures.cause-two': '{first} and {second}',
   'figures.cause-several': '{count} faults',
   'figures.cause-other': 'the fault at {time}',
 
@@ -101,6 +102,7 @@ const zh: typeof en = {
   'figures.cause-cut': '{@from} 到 {@to} 的链路中断',
   'figures.cause-partition': '发生网络分区',
   'figures.cause-return': '{@node} 恢复',
+  'figures.cause-two': '{first}、{second}',
   'figures.cause-several': '发生 {count} 个故障',
   'figures.cause-other': '第 {time}发生故障',
 
