@@ -101,9 +101,9 @@ async function runCommand(name: string, options: RunOptions): Promise<void> {
   const isReplay =
     target.isStored &&
     (options.seed ?? options.flaw ?? options.set ?? options.failure) === undefined
-  // An undecided run gives its own reason.
-  const isDecided = result.verdict.is !== 'unknown'
-  const caveat = isReplay && isDecided && unexpected !== undefined ? otherVersion : undefined
+  // A violation has its evidence in this run, and an undecided run gives its own reason.
+  const hasLostFailure = isReplay && result.verdict.is === 'holds' && unexpected !== undefined
+  const caveat = hasLostFailure ? otherVersion : undefined
   const until = options.until && { condition: options.until.text, first }
   const findings = { mismatch, until, figures, skipped: skippedFaults(lab, scenario, figures) }
   if (options.json === true) {

@@ -53,6 +53,13 @@ describe('run', () => {
     })
   })
 
+  test('a stored scenario that is violated today casts no doubt on its version', async () => {
+    const { link } = await report('shop-oversold')
+    const { stdout } = await lockstep(['run', `https://example.com/#${link}`, '--json'])
+    expect(JSON.parse(stdout)).toMatchObject({ verdict: { is: 'violated' }, asExpected: false })
+    expect(JSON.parse(stdout).note).toBeUndefined()
+  })
+
   test('its link runs the same', async () => {
     const first = await report(experiment, '--seed', '7')
     const second = await report(`https://example.com/lockstep/#${first.link}`)
