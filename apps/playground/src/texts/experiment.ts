@@ -168,6 +168,7 @@ export const experiment = {
     keep: 'Compare with a copy',
     keepHint: 'Keeps this run as A. The form then changes B.',
     withLab: (system: string) => `The same with ${system}`,
+    like: (lab: string, system: string) => `${lab} (${system})`,
     swap: 'Swap A and B',
     end: 'End comparison',
     same: 'A and B are the same so far. Change anything in the form: it changes B.',

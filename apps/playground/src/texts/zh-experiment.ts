@@ -160,6 +160,7 @@ export const experiment: ExperimentTexts = {
     keep: '与副本对比',
     keepHint: '把本次运行保留为 A，之后表单修改的是 B。',
     withLab: (system) => `换成 ${system} 对比`,
+    like: (lab, system) => `${lab}（${system}）`,
     swap: '交换 A 和 B',
     end: '结束对比',
     same: 'A 和 B 目前完全相同。在表单中做任何修改，改变的都是 B。',

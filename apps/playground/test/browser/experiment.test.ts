@@ -155,7 +155,9 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
       await page.locator('.failover').waitFor()
       await user.press('The same with ZooKeeper')
       await expect.poll(() => user.figure('leaders'), patiently).toEqual([[1], [1]])
-      expect(await page.getByTestId('differences').innerText()).not.toContain('Duration')
+      const differences = await page.getByTestId('differences').innerText()
+      expect(differences).toContain('A → B: Raft (etcd) → ZooKeeper')
+      expect(differences).not.toContain('Duration')
       const ends = await page
         .locator('[data-part=retryMs] span')
         .evaluateAll((bars) => bars.map((bar) => Math.round(bar.getBoundingClientRect().right)))

@@ -5,11 +5,11 @@ import { canonical } from '../app/canonical.ts'
 import { useApp } from '../app/context.ts'
 import type { Model } from '../app/model.ts'
 import type { Editor } from '../form/editor.ts'
-import { labelOf, noteOf, systemName, valueText, words } from '../form/words.ts'
+import { labelOf, noteOf, optionLabel, systemName, valueText, words } from '../form/words.ts'
 import type { Comparison } from './comparison.ts'
 
 export interface Side {
-  /** A or B, with the lab's name where the labs differ. Alone, just that name. */
+  /** A or B, with the system's name where the labs differ. Alone, just that name. */
   readonly title: string
   readonly scenario: Scenario
   readonly settings: readonly Setting[]
@@ -24,15 +24,23 @@ export function sidesOf(
   const [scenario, form] = [editor.scenario(), editor.form()]
   const [kept, measured] = [comparison.scenario(), comparison.measured()]
   if (scenario === undefined || form === undefined) return undefined
-  const current = { title: labName(model, scenario.lab), scenario, settings: form.settings }
-  if (kept === undefined) return [current]
+  const current = { scenario, settings: form.settings }
+  if (kept === undefined) return [{ ...current, title: sideName(model, current) }]
   if (measured === undefined) return undefined
-  const titled = (letter: string, lab: string): string =>
-    kept.lab === scenario.lab ? letter : `${letter}: ${labName(model, lab)}`
-  return [
-    { title: titled('A', kept.lab), scenario: kept, settings: measured.settings },
-    { ...current, title: titled('B', scenario.lab) },
-  ]
+  const titled = (letter: string, side: Omit<Side, 'title'>): Side => ({
+    ...side,
+    title: kept.lab === scenario.lab ? letter : `${letter}: ${sideName(model, side)}`,
+  })
+  return [titled('A', { scenario: kept, settings: measured.settings }), titled('B', current)]
+}
+
+/** The lab, with the known system that it behaves like: 'Raft (etcd)'. */
+function sideName(model: Model, { scenario, settings }: Omit<Side, 'title'>): string {
+  const lab = labName(model, scenario.lab)
+  const like = settings.find(({ name }) => name === 'like')
+  if (like === undefined || like.value === 'lockstep') return lab
+  const system = optionLabel(like, like.value)
+  return system === lab ? lab : words.compare.like(lab, system)
 }
 
 export function labName(model: Model, name: string): string {
@@ -46,8 +54,9 @@ export function Differences(props: { sides: readonly Side[] | undefined }): JSX.
   const lines = (): readonly string[] => {
     const [a, b] = props.sides ?? []
     if (a === undefined || b === undefined) return []
-    const [one, other] = [a, b].map(({ scenario }) => labName(model, scenario.lab))
-    const all = [...(one === other ? [] : [`${one} → ${other}`]), ...differencesOf(a, b).values()]
+    const isOneLab = a.scenario.lab === b.scenario.lab
+    const labs = isOneLab ? [] : [`${sideName(model, a)} → ${sideName(model, b)}`]
+    const all = [...labs, ...differencesOf(a, b).values()]
     if (all.length === 0) return [words.compare.same]
     const own = (side: Side, rival: Side): string => {
       const settings = side.settings.filter(
@@ -57,11 +66,11 @@ export function Differences(props: { sides: readonly Side[] | undefined }): JSX.
         (setting) => `${labelOf(setting, side.scenario)} ${valueText(setting, setting.value)}`,
       )
       const lab = model.catalogue()?.labs.find(({ name }) => name === side.scenario.lab)
-      return `${words.compare.only(labName(model, side.scenario.lab), texts)} ${lab ? noteOf(lab) : ''}`
+      return `${words.compare.only(sideName(model, side), texts)} ${lab ? noteOf(lab) : ''}`
     }
     return [
       `${words.compare.differences} ${all.join('; ')}`,
-      ...(one === other ? [] : [own(a, b), own(b, a)]),
+      ...(isOneLab ? [] : [own(a, b), own(b, a)]),
     ]
   }
   return (
