@@ -14,16 +14,16 @@ const [welcome, ...run] = page.messages
 const traceHash = page.judged?.traceHash
 
 /** A client whose session is played by the test. */
-function connected(status: SessionListener['status'] = () => {}) {
+function connected(listener: Partial<SessionListener> = {}) {
   const sent: ToSession[] = []
   const heard: FromSession['type'][] = []
   let session: Listener | undefined
   const client = new SessionClient(
-    (listener) => {
-      session = listener
+    (own) => {
+      session = own
       return { send: (request) => sent.push(request), close: () => {} }
     },
-    { status, speech: () => {}, message: ({ type }) => heard.push(type) },
+    { status: () => {}, speech: () => {}, message: ({ type }) => heard.push(type), ...listener },
   )
   const translate = (message: FromSession | undefined): void => message && session?.message(message)
   const sayRun = (request: number): void => {
@@ -116,11 +116,20 @@ describe('a client whose session is slow', () => {
   })
 
   test('attaches to its live run before it sends what was typed while it connected', () => {
-    const { client, sent, say } = connected((status) => {
-      if (status === 'ready') void client.request({ type: 'attach', run: 'a-run' })
+    const { client, sent, say } = connected({
+      status: (now) => now === 'ready' && void client.request({ type: 'attach', run: 'a-run' }),
     })
     void client.request({ type: 'operate', at: 0, line: 'put x 1' })
     say({ type: 'ready', version: protocolVersion })
     expect(sent.map(({ type }) => type)).toEqual(['attach', 'operate'])
+  })
+
+  test('opens its run again before it sends the edits that were made while it connected', () => {
+    const { client, sent, say } = connected({
+      message: () => void client.request({ type: 'open', scenario }),
+    })
+    void client.request({ type: 'undo' })
+    say(welcome)
+    expect(sent.map(({ type }) => type)).toEqual(['open', 'undo'])
   })
 })

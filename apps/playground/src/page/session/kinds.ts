@@ -13,6 +13,9 @@ export const runMessages: ReadonlySet<FromSession['type']> = new Set([
   'progress',
 ])
 
+/** The requests that open a simulated or traced run. */
+export const openRequests: ReadonlySet<ToSession['type']> = new Set(['open', 'new', 'trace'])
+
 /** The requests that apply to the session's current run. */
 export const runRequests: ReadonlySet<ToSession['type']> = new Set<RunRequest['type']>([
   'edit',

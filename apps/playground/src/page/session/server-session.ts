@@ -1,10 +1,8 @@
 import type { FromSession, LocalizedMessage, ToSession } from '../../session/protocol.ts'
-import { runMessages, runRequests } from './kinds.ts'
+import { openRequests, runMessages, runRequests } from './kinds.ts'
 import { openSocket, tooLarge } from './socket.ts'
 import type { Listener, Transport } from './transport.ts'
 import { connectWorker } from './worker-port.ts'
-
-const opensRun: ReadonlySet<ToSession['type']> = new Set(['open', 'new', 'trace'])
 
 const runsHere = { text: 'Simulations run in this page.', zh: '模拟将在本页面中运行。' }
 const builtInOnly = {
@@ -66,7 +64,7 @@ export class ServerSession implements Transport {
   #route(message: ToSession, fits: boolean): boolean {
     const { type, request } = message
     const isLocal = runRequests.has(type) ? this.#wanted.isLocal : !fits
-    if (opensRun.has(type)) this.#wanted = { request, isLocal }
+    if (openRequests.has(type)) this.#wanted = { request, isLocal }
     if (type === 'stop-search' || type === 'stop-measure') this.#worker?.send(message)
     if (isLocal && this.#standing === 'open') this.#startWorker().send(message)
     else if (!fits) this.#listener.message(tooLarge(message))

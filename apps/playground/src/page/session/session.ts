@@ -5,7 +5,7 @@ import type {
   ToSession,
   LocalizedMessage,
 } from '../../session/protocol.ts'
-import { runMessages, runRequests } from './kinds.ts'
+import { openRequests, runMessages, runRequests } from './kinds.ts'
 import type { Connect, Listener, Transport } from './transport.ts'
 
 /** The session rejected a request. `message` says how to fix it. */
@@ -113,10 +113,7 @@ export class SessionClient {
       }
       const number = ++this.#request
       this.#pending.set(number, { resolve, reject })
-      const queued = { request: { ...request, request: number } }
-      // What was queued while the client reconnected is meant for the run that it now attaches to.
-      if (request.type === 'attach') this.#queue.unshift(queued)
-      else this.#queue.push(queued)
+      this.#queue.push({ request: { ...request, request: number } })
       this.#flush()
     })
   }
@@ -218,7 +215,12 @@ export class SessionClient {
       this.#catchUpError = undefined
     }
     if (this.#catchUp !== undefined) this.#onCatchUpMessage(this.#catchUp, message)
-    if (message.type === 'welcome' || message.type === 'ready') {
+    const isGreeting = message.type === 'welcome' || message.type === 'ready'
+    // A new connection has no run. The listener opens or attaches to one now, and the queued requests are meant for it.
+    const lacksRun =
+      isGreeting && !this.#queue.some(({ request }) => openRequests.has(request.type))
+    const held = lacksRun ? this.#queue.splice(0) : []
+    if (isGreeting) {
       this.#isReady = true
       this.#hasWelcome = true
       this.#attempt = 0
@@ -231,6 +233,7 @@ export class SessionClient {
     if (message.type === 'refused')
       pending?.reject(new RefusedError(message.code, message.text, message.zh))
     else pending?.resolve(message)
+    this.#queue.push(...held)
     this.#flush()
   }
 
