@@ -157,7 +157,7 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
       await expect.poll(() => user.figure('leaders'), patiently).toEqual([[1], [1]])
       const differences = await page.getByTestId('differences').innerText()
       expect(differences).toContain('A → B: Raft (etcd) → ZooKeeper')
-      expect(differences).not.toContain('Duration')
+      expect(differences).not.toMatch(/Duration|Behaves like/)
       const ends = await page
         .locator('[data-part=retryMs] span')
         .evaluateAll((bars) => bars.map((bar) => Math.round(bar.getBoundingClientRect().right)))

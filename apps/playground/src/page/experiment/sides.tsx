@@ -55,8 +55,11 @@ export function Differences(props: { sides: readonly Side[] | undefined }): JSX.
     const [a, b] = props.sides ?? []
     if (a === undefined || b === undefined) return []
     const isOneLab = a.scenario.lab === b.scenario.lab
+    const differences = [...differencesOf(a, b)].flatMap(([name, text]) =>
+      isOneLab || name !== 'like' ? [text] : [],
+    )
     const labs = isOneLab ? [] : [`${sideName(model, a)} → ${sideName(model, b)}`]
-    const all = [...labs, ...differencesOf(a, b).values()]
+    const all = [...labs, ...differences]
     if (all.length === 0) return [words.compare.same]
     const own = (side: Side, rival: Side): string => {
       const settings = side.settings.filter(
