@@ -107,7 +107,9 @@ describe('a client whose session is slow', () => {
           if (type === 'respond') respond()
           else client.request(type === 'tell' ? { type, row } : { type }).catch(() => {})
           expect(captions(responded).length).toBeLessThanOrEqual(1)
-          if (type === 'undo') expect(sent.at(-1)?.type).toBe('undo')
+          expect(sent.filter((one) => one.type === 'undo')).toHaveLength(
+            script.slice(0, row + 1).filter((one) => one === 'undo').length,
+          )
         }
         while (respond());
         expect(captions(0).at(-1)?.row ?? -1).toBe(script.lastIndexOf('tell'))
