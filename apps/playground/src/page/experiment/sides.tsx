@@ -9,7 +9,7 @@ import { labelOf, noteOf, optionLabel, systemName, valueText, words } from '../f
 import type { Comparison } from './comparison.ts'
 
 export interface Side {
-  /** A or B, with the system's name where the labs differ. Alone, just that name. */
+  /** A or B, with the system's name where the labs differ. Alone, the lab's name. */
   readonly title: string
   readonly scenario: Scenario
   readonly settings: readonly Setting[]
@@ -25,7 +25,7 @@ export function sidesOf(
   const [kept, measured] = [comparison.scenario(), comparison.measured()]
   if (scenario === undefined || form === undefined) return undefined
   const current = { scenario, settings: form.settings }
-  if (kept === undefined) return [{ ...current, title: sideName(model, current) }]
+  if (kept === undefined) return [{ ...current, title: labName(model, scenario.lab) }]
   if (measured === undefined) return undefined
   const titled = (letter: string, side: Omit<Side, 'title'>): Side => ({
     ...side,
