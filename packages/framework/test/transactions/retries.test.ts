@@ -27,10 +27,14 @@ const others = [
   }),
 ]
 
-/** Resolves with the result or the error, in virtual time. */
+/**
+ * Resolves with the result or the error, in virtual time. It does not run all timers, because a background loop of
+ * an earlier test file in this worker would never end.
+ */
 async function outcomeOf(running: Promise<unknown>): Promise<unknown> {
-  const outcome = running.catch((error: unknown) => error)
-  await vi.runAllTimersAsync()
+  const onSettled = vi.fn<() => void>()
+  const outcome = running.catch((error: unknown) => error).finally(onSettled)
+  while (onSettled.mock.calls.length === 0) await vi.advanceTimersByTimeAsync(10)
   return outcome
 }
 
