@@ -45,6 +45,7 @@ export type {
   Failure,
   Form,
   LoadTurn,
+  NamedDesign,
   Preset,
   Safeguard,
   SettingDeclaration,

@@ -5,7 +5,7 @@ import type { Client, PlannedOperation, Server } from './lab/participant.ts'
 import { nearestFirst } from './proximity.ts'
 import type { Load, ResolvedScenario, Scenario } from './scenario.ts'
 import { ScenarioError } from './scenario-error.ts'
-import { seededDraw } from './write-out.ts'
+import { isScripted, seededDraw } from './write-out.ts'
 
 /** The most operations of a workload or a load. */
 export const operationsMax = 100_000
@@ -26,9 +26,8 @@ export function loadClients<Config, Op, Value>(
   const { load, healMs, work, seed } = scenario
   if (load === undefined) return []
   checkLoad(load, healMs)
-  const seeded = seededDraw(seed)
-  const draw: Draw = (label) => seeded(`load/${label}`)
-  const times = plannedTimes(load, healMs, draw)
+  const draw = loadDraw(seed)
+  const times = plannedTimes(load, draw, (atMs) => atMs < healMs)
   const nodes = servers.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
   const first = work.script.reduce((next, [client]) => Math.max(next, client + 1), 0) + 1
   const ids = Array.from({ length: load.clients }, (_, index) => `c${first + index}`)
@@ -47,6 +46,28 @@ export function loadClients<Config, Op, Value>(
     loop,
     ...(overlaps && { overlaps }),
   }))
+}
+
+/**
+ * When the first operations of a scenario are planned, in order. A load counts as endless, so that a later heal
+ * changes nothing. The times of generated work are its means, and a closed loop falls behind its plan.
+ */
+export function firstArrivals(
+  { load, work, seed }: Scenario,
+  count: number,
+): readonly Milliseconds[] {
+  const ofWork = isScripted(work)
+    ? work.script.map(([, atMs]) => atMs)
+    : Array.from({ length: Math.min(count, work.operations) }, (_, index) =>
+        Math.floor((index * work.thinkMs) / work.clients),
+      )
+  const ofLoad = load ? plannedTimes(load, loadDraw(seed), (_, planned) => planned < count) : []
+  return [...ofWork, ...ofLoad].sort((a, b) => a - b).slice(0, count)
+}
+
+function loadDraw(seed: number): Draw {
+  const seeded = seededDraw(seed)
+  return (label) => seeded(`load/${label}`)
 }
 
 /** Whether a scenario has an open loop that sends each arrival at once, without a pool. */
@@ -88,18 +109,24 @@ function checkLoad(load: Load, healMs: Milliseconds): void {
 }
 
 /** The times of all operations. Operation `i` belongs to client `i % clients`. */
-function plannedTimes(load: Load, untilMs: Milliseconds, draw: Draw): readonly Milliseconds[] {
-  const { clients, fromMs, thinkMs = 1, perSecond } = load
+function plannedTimes(
+  load: Load,
+  draw: Draw,
+  goesOn: (atMs: Milliseconds, planned: number) => boolean,
+): readonly Milliseconds[] {
+  const { clients, fromMs, thinkMs = 1, perSecond, burst = 1 } = load
   const times: Milliseconds[] = []
   if (perSecond !== undefined) {
     // Arrivals are a Poisson process. Rounding hides that engines differ in the last bit of a logarithm.
-    const gapMs = (): number => Math.round((-Math.log(1 - draw('arrival')) * 1e6) / perSecond) / 1e3
-    for (let at = fromMs + gapMs(); at < untilMs; at += gapMs()) times.push(Math.floor(at))
+    const gapMs = (): number =>
+      Math.round((-Math.log(1 - draw('arrival')) * 1e6 * burst) / perSecond) / 1e3
+    for (let at = fromMs + gapMs(); goesOn(at, times.length); at += gapMs())
+      times.push(...Array.from({ length: burst }, () => Math.floor(at)))
     return times
   }
   // The pauses vary, so that the clients do not fall into step with each other or with a timer.
   let round = Array.from({ length: clients }, () => fromMs + Math.floor(thinkMs * draw('pause')))
-  while (round.some((at) => at < untilMs)) {
+  while (round.some((at) => goesOn(at, times.length))) {
     times.push(...round)
     round = round.map((at) => at + Math.round(thinkMs * (0.5 + draw('pause'))))
   }

@@ -166,6 +166,7 @@ function loadSchema(lab: Lab): v.GenericSchema {
     fromMs: duration,
     thinkMs: v.optional(v.pipe(duration, v.minValue(1))),
     perSecond: v.optional(v.pipe(v.number(), v.minValue(0.1), v.maxValue(operationsMax))),
+    burst: v.optional(generated.clients),
     servers: v.optional(v.picklist(['nearest', 'any'])),
     mix: v.optional(v.strictObject(parameters(mixOf(lab)))),
   })

@@ -16,6 +16,7 @@ import {
   siteTarget,
   withFault,
   withFittingFaults,
+  withoutFailureSettings,
   withLoad,
   withNames,
   withNewSite,
@@ -65,7 +66,7 @@ function withEdit(lab: Lab, scenario: Scenario, edit: Exclude<Edit, { do: 'set' 
     case 'replace':
       return edit.scenario
     case 'failure':
-      return withFailure(lab, scenario, edit.name)
+      return withFailure(lab, withoutFailureSettings(lab, scenario), edit.name)
     case 'fault':
       if (edit.index !== undefined && edit.index >= writeOut(lab, scenario).faults.length)
         throw refusal('no-fault', 'The scenario has no fault {n}.', { n: edit.index + 1 })

@@ -20,6 +20,7 @@ import {
   partsOf,
   presetOf,
   Sites,
+  withoutFailureSettings,
   withSilence,
 } from '@lockstep/sim/internal'
 import type { DesignCard } from './design-protocol.ts'
@@ -96,7 +97,7 @@ function designCard(lab: Lab, scenario: Scenario): DesignCard {
       isChosen: failure === chosen,
     })),
     compared: comparedParts(lab),
-    short: shortScenario(lab, scenario),
+    short: shortScenario(lab, withoutFailureSettings(lab, scenario)),
     code: lab.form?.code ?? [],
   }
 }

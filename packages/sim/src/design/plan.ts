@@ -5,6 +5,7 @@ import type { Scenario } from '../scenario.ts'
 import { atMost, oneOf, ScenarioError } from '../scenario-error.ts'
 import { configOf } from '../write-out.ts'
 import { resolveConflicts } from '../experiment/conflicts.ts'
+import { designSetting, partsIn, withoutParts } from '../experiment/named-designs.ts'
 import { type Design, designIn, partsOf, valuesOf } from '../experiment/parts.ts'
 import { shortScenario } from './short.ts'
 import { designLimits, type DesignPlan } from './table.ts'
@@ -13,8 +14,13 @@ import { designLimits, type DesignPlan } from './table.ts'
 export interface DesignPlanOptions {
   /** What every run starts from, with its first seed and the parts that are not compared. `shortScenario` by default. */
   readonly scenario?: Scenario | undefined
-  /** The parts whose values are combined. By default those with `isCompared`, or all if none has it. */
+  /**
+   * The parts whose values are combined. By default those with `isCompared`, or all if none has it. With `['design']`,
+   * the rows are the lab's named designs.
+   */
   readonly parts?: readonly string[] | undefined
+  /** The named designs that get a row, all by default. */
+  readonly designs?: readonly string[] | undefined
   /** Settings that may not fall back. A combination that conflicts with one of them is left out. */
   readonly fixed?: readonly string[] | undefined
   /** The most runs of one design under one failure. 8 by default. */
@@ -38,15 +44,35 @@ export function planDesigns(lab: Lab, options: DesignPlanOptions = {}): DesignPl
   }
   const { scenario = shortScenario(lab), parts = comparedParts(lab) } = options
   const { fixed = [], seeds = designLimits.usualSeeds } = options
+  const isNamed = parts.join() === designSetting && lab.form?.designs !== undefined
   const unknown = parts.find((name) => !names.includes(name))
-  if (unknown !== undefined) throw new ScenarioError('parts', oneOf(names), unknown)
+  if (unknown !== undefined && !isNamed) throw new ScenarioError('parts', oneOf(names), unknown)
   if (!Number.isInteger(seeds) || seeds < 1)
     throw new ScenarioError('seeds', worded('scenario.count', 'a whole number from 1'), seeds)
   if (seeds > designLimits.seeds)
     throw new ScenarioError('seeds', atMost(designLimits.seeds), seeds)
+  if (isNamed) return { ...namedRows(lab, scenario, options.designs), parts, failures, seeds }
   const compared = partsOf(lab).filter(({ name }) => parts.includes(name))
   const designs = designsOf(lab, configOf(lab, scenario), compared, fixed)
   return { scenario, parts: compared.map(({ name }) => name), designs, failures, seeds }
+}
+
+/** Their scenario has no parts, so the table is the same whichever design it was asked from. */
+function namedRows(
+  lab: Lab,
+  scenario: Scenario,
+  wanted: readonly string[] | undefined,
+): Pick<DesignPlan, 'scenario' | 'designs' | 'names'> {
+  const all = lab.form?.designs ?? []
+  const known = all.map(({ name }) => name)
+  const unknown = wanted?.find((name) => !known.includes(name))
+  if (unknown !== undefined) throw new ScenarioError('designs', oneOf(known), unknown)
+  const named = all.filter(({ name }) => wanted?.includes(name) ?? true)
+  return {
+    scenario: withoutParts(lab, scenario),
+    designs: named.map((one) => partsIn(lab, one)),
+    names: named.map(({ name }) => name),
+  }
 }
 
 /** Every combination that means something, once. A part that is not compared falls back where it must. */
@@ -56,24 +82,28 @@ function designsOf(
   compared: readonly SettingDeclaration[],
   fixed: readonly string[],
 ): readonly Design[] {
-  const count = compared.reduce((product, part) => product * valuesOf(lab, part).length, 1)
-  if (count > designLimits.combinations) {
-    const expected = worded('scenario.combinations', 'at most {n} combinations', {
-      n: designLimits.combinations,
-    })
-    throw new ScenarioError('parts', expected, count)
-  }
-  const configs = compared.reduce(
-    (before: readonly object[], part) =>
-      before.flatMap((config) =>
-        valuesOf(lab, part).map((value) => ({ ...config, [part.name]: value })),
-      ),
-    [base],
-  )
   const named = [...fixed, ...compared.map(({ name }) => name)]
-  const designs = configs.flatMap((combined) => {
+  const values = new Map(compared.map((part) => [part, valuesOf(lab, part)]))
+  const designs = new Map<string, Design>()
+  let count = 0
+  // A part is varied only where it has an effect, which the choice of another one may give it.
+  const combine = (combined: object, open: readonly SettingDeclaration[]): void => {
+    const part = open.find((one) => one.applies?.(combined) ?? true)
+    if (part !== undefined) {
+      const rest = open.filter((one) => one !== part)
+      for (const value of values.get(part) ?? []) combine({ ...combined, [part.name]: value }, rest)
+      return
+    }
+    if (++count > designLimits.combinations) {
+      const expected = worded('scenario.combinations', 'at most {n} combinations', {
+        n: designLimits.combinations,
+      })
+      throw new ScenarioError('parts', expected, named.join())
+    }
     const { config, remaining } = resolveConflicts(lab.form, combined, named)
-    return remaining === undefined ? [designIn(lab, config)] : []
-  })
-  return [...new Map(designs.map((design) => [JSON.stringify(design), design])).values()]
+    const design = designIn(lab, config)
+    if (remaining === undefined) designs.set(JSON.stringify(design), design)
+  }
+  combine(base, compared)
+  return [...designs.values()]
 }

@@ -3,6 +3,7 @@ import type { Milliseconds, Verdict } from '@lockstep/process'
 import { type OperationFigures, percentile } from '../figures/samples.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Caveats } from '../experiment/vary.ts'
+import { isProfile } from '../write-out.ts'
 import type { Design } from '../experiment/parts.ts'
 
 /** The bounds of a table, and the seeds that it takes by default. */
@@ -10,7 +11,7 @@ export const designLimits: {
   readonly combinations: number
   readonly seeds: number
   readonly usualSeeds: number
-} = { combinations: 5_000, seeds: 1_000, usualSeeds: 8 }
+} = { combinations: 50_000, seeds: 1_000, usualSeeds: 8 }
 
 /** The rows and columns of a table of designs. */
 export interface DesignPlan {
@@ -19,6 +20,8 @@ export interface DesignPlan {
   /** The parts that are compared. */
   readonly parts: readonly string[]
   readonly designs: readonly Design[]
+  /** The name of each design, in a table of named ones. */
+  readonly names?: readonly string[]
   readonly failures: readonly string[]
   /** The most runs of a cell. */
   readonly seeds: number
@@ -47,14 +50,20 @@ export interface DesignCell {
 /** One design under every failure. */
 export interface DesignRow {
   readonly design: Design
+  readonly name?: string
   /** `safe` only if all runs are done, and all held. That is evidence, and no proof. */
   readonly is: 'safe' | 'unsafe' | 'undecided' | 'waiting'
   readonly cells: readonly DesignCell[]
-  /** The medians over the runs without a fault. */
+  /** The medians over the runs of the first failure that has no faults. */
   readonly p50Ms: Milliseconds | null
   readonly p99Ms: Milliseconds | null
-  /** The share of requests that were answered and not rejected, from 0 to 1, under the worst failure. */
+  /**
+   * The share of requests that were answered and not rejected, from 0 to 1, under the worst failure. Drawn faults
+   * do not count: they spread over a design's servers, so they differ between the rows.
+   */
   readonly availability: number | null
+  /** What the lab's `throughput` counts, in a second. */
+  readonly throughput?: number
 }
 
 /** Runs a scenario under a named failure; `undefined` if that has nothing to hit. */
@@ -63,35 +72,74 @@ export type RunTrial = (scenario: Scenario, failure: string) => Promise<Trial | 
 /** Receives the table before the first run and after each one. `done` counts the runs that are made or spared. */
 export type OnDesignProgress = (rows: readonly DesignRow[], done: number, all: number) => void
 
+/** How a table is filled. */
+export interface FillOptions {
+  /** How many runs may be under way at once, 1 by default. The table does not depend on it. */
+  readonly concurrency?: number
+  /** Measures the throughput of a design. */
+  readonly measure?: (scenario: Scenario) => Promise<number | undefined>
+}
+
 /** Fills a table seed by seed, so that every cell has a first result early. Rejects as soon as `runTrial` does. */
 export async function fillTable(
-  { scenario, designs, failures, seeds }: DesignPlan,
+  { scenario, designs, names, failures, seeds }: DesignPlan,
   runTrial: RunTrial,
   onProgress?: OnDesignProgress,
+  { concurrency = 1, measure }: FillOptions = {},
 ): Promise<readonly DesignRow[]> {
   const waiting = failures.map((failure) => cellOf(failure, [], false))
-  let rows = designs.map((design) => rowOf(design, waiting))
+  let rows = designs.map((design, index) => {
+    const name = names?.[index]
+    return rowOf({ design, ...(name !== undefined && { name }) }, waiting)
+  })
   const all = designs.length * failures.length * seeds
   let done = 0
+  const change = (index: number, changed: (row: DesignRow) => DesignRow): void => {
+    rows = rows.map((row, own) => (own === index ? changed(row) : row))
+    onProgress?.(rows, done, all)
+  }
+  const scenarioOf = (index: number, offset: number): Scenario => ({
+    ...scenario,
+    config: { ...scenario.config, ...designs[index] },
+    seed: (scenario.seed + offset) >>> 0,
+  })
+  const tryCell = async (index: number, column: number, offset: number): Promise<void> => {
+    const { failure, trials } = rows[index]?.cells[column] as DesignCell
+    const trial = await runTrial(scenarioOf(index, offset), failure)
+    const isDecided = trial === undefined ? offset === 0 : trial.verdict.is === 'violated'
+    const made = trial === undefined ? trials : [...trials, trial]
+    const cell = cellOf(failure, made, isDecided || offset === seeds - 1)
+    done += isDecided ? seeds - offset : 1
+    change(index, (row) => rowOf(row, row.cells.with(column, cell)))
+    if (!cell.isComplete) tasks.push(() => tryCell(index, column, offset + 1))
+  }
+  const measureRow = async (index: number): Promise<void> => {
+    const throughput = await measure?.(scenarioOf(index, 0))
+    if (throughput !== undefined) change(index, (row) => ({ ...row, throughput }))
+  }
+  const tasks: Task[] = [
+    ...designs.flatMap((_, index) => failures.map((_, column) => () => tryCell(index, column, 0))),
+    ...designs.map((_, index) => () => measureRow(index)),
+  ]
   onProgress?.(rows, done, all)
-  for (let offset = 0; offset < seeds; offset++) {
-    const seed = (scenario.seed + offset) >>> 0
-    for (const [index, { design, cells: before }] of rows.entries()) {
-      const config = { ...scenario.config, ...design }
-      let cells = before
-      for (const [column, { failure, trials, isComplete }] of before.entries()) {
-        if (isComplete) continue
-        const trial = await runTrial({ ...scenario, config, seed }, failure)
-        const isDecided = trial === undefined ? offset === 0 : trial.verdict.is === 'violated'
-        const made = trial === undefined ? trials : [...trials, trial]
-        cells = cells.with(column, cellOf(failure, made, isDecided || offset === seeds - 1))
-        rows = rows.with(index, rowOf(design, cells))
-        done += isDecided ? seeds - offset : 1
-        onProgress?.(rows, done, all)
-      }
+  await runAll(tasks, concurrency)
+  return rows
+}
+
+type Task = () => Promise<void>
+
+/** Runs a list of tasks, to which each may append one. After a failure no further task begins. */
+async function runAll(tasks: readonly Task[], concurrency: number): Promise<void> {
+  let taken = 0
+  const work = async (): Promise<void> => {
+    try {
+      while (taken < tasks.length) await tasks[taken++]?.()
+    } catch (error) {
+      taken = Number.POSITIVE_INFINITY
+      throw error
     }
   }
-  return rows
+  await Promise.all(Array.from({ length: concurrency }, work))
 }
 
 /** How many runs of a cell skipped a fault, and in how many no operation succeeded. */
@@ -110,10 +158,13 @@ function cellOf(failure: string, trials: readonly Trial[], isComplete: boolean):
   return { failure, is, trials, shown, isComplete }
 }
 
-function rowOf(design: Design, cells: readonly DesignCell[]): DesignRow {
-  const faultless = cells
-    .flatMap(({ trials }) => trials)
-    .filter(({ scenario: { faults } }) => Array.isArray(faults) && faults.length === 0)
+function rowOf(
+  before: Pick<DesignRow, 'design' | 'name' | 'throughput'>,
+  cells: readonly DesignCell[],
+): DesignRow {
+  const isFaultless = ({ scenario: { faults } }: Trial): boolean =>
+    !isProfile(faults) && faults.length === 0
+  const faultless = cells.find(({ trials }) => trials.some(isFaultless))?.trials ?? []
   const median = (figure: 'p50Ms' | 'p99Ms'): number | null =>
     percentile(
       faultless.flatMap(({ total }) => total[figure] ?? []).sort((a, b) => a - b),
@@ -121,7 +172,7 @@ function rowOf(design: Design, cells: readonly DesignCell[]): DesignRow {
     )
   const shares = cells.flatMap((cell) => availabilityOf(cell) ?? [])
   return {
-    design,
+    ...before,
     is: safetyOf(cells),
     cells,
     p50Ms: median('p50Ms'),
@@ -138,7 +189,8 @@ function safetyOf(cells: readonly DesignCell[]): DesignRow['is'] {
 }
 
 function availabilityOf({ trials }: DesignCell): number | undefined {
+  const listed = trials.filter(({ scenario }) => !isProfile(scenario.faults))
   const sum = (figure: 'count' | 'answered'): number =>
-    trials.reduce((before, { total }) => before + total[figure], 0)
+    listed.reduce((before, { total }) => before + total[figure], 0)
   return sum('count') === 0 ? undefined : sum('answered') / sum('count')
 }

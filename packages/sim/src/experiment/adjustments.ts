@@ -10,7 +10,7 @@ import type { Scenario } from '../scenario.ts'
 import { siteNamedBy } from '../sites.ts'
 import { configOf, isProfile, writeOut } from '../write-out.ts'
 import { refuseConflict, resolveConflicts } from './conflicts.ts'
-import { failureIn, faultsOf } from './failures.ts'
+import { failureIn, underFailure, withoutSettingsOf } from './failures.ts'
 import { partsOf } from './parts.ts'
 
 /** A change that the user did not ask for. */
@@ -48,9 +48,15 @@ export function withoutConflicts(lab: Lab, given: Scenario, named: readonly stri
 export function withFittingFaults(lab: Lab, before: Scenario, after: Scenario): Adjusted {
   const failure = failureIn(lab, before)
   if (failure !== undefined) {
-    const faults = faultsOf(lab, after, failure)
-    const adjustments = faults ? [] : [{ type: 'failure', name: failure.name } as const]
-    return { scenario: { ...after, faults: faults ?? [] }, adjustments }
+    const failing = underFailure(lab, after, failure)
+    // The edit may be one of the failure's own settings, so those stay as they are now.
+    if (failing !== undefined)
+      return {
+        scenario: { ...after, faults: failing.faults, healMs: failing.healMs },
+        adjustments: [],
+      }
+    const scenario = { ...withoutSettingsOf(lab, after, failure), faults: [] }
+    return { scenario, adjustments: [{ type: 'failure', name: failure.name }] }
   }
   const [old, next] = [before, after].map((one) => Object(configOf(lab, one)))
   const isRedesigned = partsOf(lab).some(({ name }) => old[name] !== next[name])

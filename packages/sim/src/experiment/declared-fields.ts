@@ -5,6 +5,7 @@ import { presetOf } from '../lab/preset.ts'
 import type { ResolvedScenario } from '../scenario.ts'
 import { configOf } from '../write-out.ts'
 import type { Field } from './field.ts'
+import { designSetting, namedDesignIn, withDesign } from './named-designs.ts'
 import { optionsOf } from './parts.ts'
 import { withPreset } from './presets.ts'
 
@@ -27,6 +28,27 @@ export function presetFields(lab: Lab, resolved: ResolvedScenario): readonly Fie
     },
   }
   return [like]
+}
+
+/** The choice of a named design, if the lab has any. Its value is `null` while the parts are those of none. */
+export function designFields(lab: Lab, { config }: ResolvedScenario): readonly Field[] {
+  const designs = lab.form?.designs
+  if (designs === undefined) return []
+  const design: Field = {
+    name: designSetting,
+    section: 'servers',
+    label: 'Design',
+    type: 'choice',
+    value: namedDesignIn(lab, config)?.name ?? null,
+    choices: designs.map(({ name }) => name),
+    options: designs.map(({ name, label }) => ({ value: name, label })),
+    applies: true,
+    set: (scenario, value) => {
+      const chosen = designs.find(({ name }) => name === value)
+      return chosen === undefined ? scenario : withDesign(lab, scenario, chosen)
+    },
+  }
+  return [design]
 }
 
 /** The preset's own settings, and then the form's. `all` has the fields that they label or stand for. */

@@ -1,14 +1,16 @@
 /**
- * A lab's named failures. A scenario stores only their faults. It has a failure for as long as its faults are
- * the ones that the failure gives, so the choice needs no field in a link, and ends when a fault is edited.
+ * A lab's named failures. A scenario stores only their faults and settings. It has a failure for as long as these
+ * are the ones that the failure gives, so the choice needs no field in a link, and ends when a fault is edited.
  */
-import { worded } from '@lockstep/process'
+import { type Milliseconds, worded } from '@lockstep/process'
 import { withOneFinalRead } from './edits.ts'
+import { roleWaitMs } from '../faults/faults.ts'
+import { isRole, namesIn } from '../faults/targets.ts'
 import type { Failure } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
 import type { Scenario } from '../scenario.ts'
 import { oneOf, ScenarioError } from '../scenario-error.ts'
-import { configOf } from '../write-out.ts'
+import { configOf, isProfile } from '../write-out.ts'
 
 /** The faults of a failure in a scenario; `undefined` if its design has nothing that the failure could hit. */
 export function faultsOf(
@@ -16,15 +18,18 @@ export function faultsOf(
   scenario: Scenario,
   failure: Failure,
 ): Scenario['faults'] | undefined {
-  const faultless = { ...scenario, faults: [] }
-  return failure.faults({ ...faultless, config: configOf(lab, faultless) })
+  return failure.faults(faultless(lab, scenario))
 }
 
-/** The first failure whose faults are exactly those of a scenario. */
+/** The failure whose faults and settings are exactly those of a scenario. One that has settings comes first. */
 export function failureIn(lab: Lab, scenario: Scenario): Failure | undefined {
-  return lab.form?.failures?.find(
-    (failure) => canonical(faultsOf(lab, scenario, failure)) === canonical(scenario.faults),
+  const given = faultless(lab, scenario)
+  const matches = (lab.form?.failures ?? []).filter(
+    (failure) =>
+      canonical(failure.faults(given)) === canonical(scenario.faults) &&
+      canonical({ ...given.config, ...failure.config?.(given) }) === canonical(given.config),
   )
+  return matches.find((one) => one.config !== undefined) ?? matches[0]
 }
 
 /** Throws a `ScenarioError` if the lab has no failure of that name. */
@@ -38,17 +43,60 @@ export function failureNamed(lab: Lab, name: string): Failure {
 }
 
 /**
- * The scenario with the faults of one of its lab's named failures, in place of its own. Throws a `ScenarioError`
- * for an unknown name, and if the design has nothing that the failure could hit.
+ * The scenario with the faults of one of its lab's named failures, in place of its own, and with the failure's
+ * settings. Its heal comes late enough for them to end. Throws a `ScenarioError` for an unknown name, and if the
+ * design has nothing that the failure could hit.
  */
 export function withFailure(lab: Lab, scenario: Scenario, name: string): Scenario {
-  const faults = faultsOf(lab, scenario, failureNamed(lab, name))
-  if (faults !== undefined) return withOneFinalRead({ ...scenario, faults })
+  const failing = underFailure(lab, scenario, failureNamed(lab, name))
+  if (failing !== undefined) return withOneFinalRead(failing)
   const expected = worded(
     'scenario.failure-applies',
     'one that has something to hit in this design',
   )
   throw new ScenarioError('failure', expected, name)
+}
+
+/** Like `withFailure`, but `undefined` if the failure has nothing to hit. */
+export function underFailure(lab: Lab, scenario: Scenario, failure: Failure): Scenario | undefined {
+  const given = faultless(lab, scenario)
+  const faults = failure.faults(given)
+  if (faults === undefined) return undefined
+  const config = failure.config && { config: { ...scenario.config, ...failure.config(given) } }
+  return { ...scenario, ...config, faults, healMs: Math.max(scenario.healMs, endOf(faults)) }
+}
+
+/** The scenario without the settings that its failure, if it has one, has brought along. */
+export function withoutFailureSettings(lab: Lab, scenario: Scenario): Scenario {
+  return withoutSettingsOf(lab, scenario, failureIn(lab, scenario))
+}
+
+export function withoutSettingsOf(
+  lab: Lab,
+  scenario: Scenario,
+  failure: Failure | undefined,
+): Scenario {
+  const brought = failure?.config?.(faultless(lab, scenario))
+  if (brought === undefined) return scenario
+  const kept = Object.entries(scenario.config ?? {}).filter(
+    ([key, value]) => Object(brought)[key] !== value,
+  )
+  return { ...scenario, config: Object.fromEntries(kept) }
+}
+
+/** A heal would cut a fault short, and the run would then decide nothing about it. */
+function endOf(faults: Scenario['faults']): Milliseconds {
+  const ends = (isProfile(faults) ? [] : faults).map((fault) =>
+    fault.for === undefined || fault.lasts === true
+      ? 0
+      : fault.at + (namesIn(fault).some(isRole) ? roleWaitMs : 0) + fault.for,
+  )
+  return Math.ceil(Math.max(0, ...ends))
+}
+
+function faultless(lab: Lab, scenario: Scenario): Scenario & { readonly config: object } {
+  const calm = { ...scenario, faults: [] }
+  return { ...calm, config: configOf(lab, calm) }
 }
 
 /** JSON with sorted keys, because parsing a scenario reorders them. */

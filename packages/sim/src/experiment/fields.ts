@@ -5,7 +5,7 @@ import { mixOf, withLoad } from '../load.ts'
 import type { Load, Scenario } from '../scenario.ts'
 import { clientsMax, nodesMax } from '../scenario-parse.ts'
 import { isProfile, isScripted, writeOut } from '../write-out.ts'
-import { declaredFields, presetFields } from './declared-fields.ts'
+import { declaredFields, designFields, presetFields } from './declared-fields.ts'
 import { withFault, withOneFinalRead } from './edits.ts'
 import { count, duration, type Field, pathField, share } from './field.ts'
 import { configLimits, type Limits } from './schema-limits.ts'
@@ -18,6 +18,7 @@ const common: readonly (readonly [path: string, Section, label: string, Limits])
   ['load.clients', 'load', 'Clients', count(1, clientsMax)],
   ['load.thinkMs', 'load', 'Pause between requests', duration(1)],
   ['load.perSecond', 'load', 'Arrivals per second', { type: 'number', min: 0.1, max: 100_000 }],
+  ['load.burst', 'load', 'Arrivals at the same instant', count(1, clientsMax)],
   ['pooled', 'load', 'Arrivals wait for a free client', { type: 'boolean' }],
   ['load.fromMs', 'more', 'Start of the load', duration(0)],
   ['work.clients', 'load', 'Clients of the drawn work', count(1, clientsMax)],
@@ -54,6 +55,7 @@ export function fieldsOf(lab: Lab, scenario: Scenario): readonly Field[] {
       const field = { ...pathField(path, given, limits), section, label }
       if (path === 'nodes') return [{ ...field, values: [3, 5, 7] }]
       if (path in otherLoop && scenario.load !== undefined) return [loopField(field)]
+      if (path === 'load.burst' && scenario.load?.perSecond === undefined) return []
       if (path === 'pooled') return scenario.load ? [poolField(lab, field, scenario)] : []
       return field.value === null ? [] : [path === 'healMs' ? durationField(field) : field]
     }),
@@ -79,6 +81,7 @@ export function fieldsOf(lab: Lab, scenario: Scenario): readonly Field[] {
     label !== undefined && section !== 'sites'
   return [
     ...presetFields(lab, resolved),
+    ...designFields(lab, resolved),
     ...rest.filter(isCommon),
     ...declared,
     ...rest.filter((field) => !isCommon(field)),

@@ -13,6 +13,7 @@ import { configOf, writeOut } from '../write-out.ts'
 import { withEnoughTime } from './duration.ts'
 import type { Field } from './field.ts'
 import { fieldsOf } from './fields.ts'
+import { designSetting } from './named-designs.ts'
 import { withNewSite, withoutAbsentees } from './placement.ts'
 import type { Setting } from './setting.ts'
 
@@ -50,7 +51,11 @@ export function changeSettings(
     const preset = withSetting(lab, scenario, 'like', String(like).toLowerCase())
     return changeOwnSettings(lab, scenario, preset, own)
   }
-  return changeOwnSettings(lab, scenario, scenario, values)
+  const { [designSetting]: design, ...others } = values
+  if (design === undefined || lab.form?.designs === undefined)
+    return changeOwnSettings(lab, scenario, scenario, values)
+  // A named design replaces all parts, so the given ones change it afterwards.
+  return changeOwnSettings(lab, scenario, withSetting(lab, scenario, designSetting, design), others)
 }
 
 function changeOwnSettings(

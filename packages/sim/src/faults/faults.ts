@@ -45,7 +45,8 @@ export interface FaultHooks {
   ) => Promise<Label | undefined> | undefined
 }
 
-const roleWaitMs = 500
+/** How long a fault waits for the holder of a brief role. */
+export const roleWaitMs = 500
 
 /** A fault in force, with what it has done. One that hit links can come to hit more. */
 interface ActiveFault {

@@ -20,6 +20,8 @@ export interface Sample {
   readonly answer?: string | undefined
   /** Whether its client was still looking for the cluster. It is counted, but is in no latency or outage. */
   readonly isWarmUp?: boolean
+  /** Whether it is counted but in no latency, because the run has answers of the lab's `timedAnswer` and it is not one. */
+  readonly isUntimed?: boolean
 }
 
 /** The reason of an arrival that no client was free for. */
@@ -33,7 +35,7 @@ export interface OperationFigures {
   readonly failed: number
   /** Those whose outcome is unknown, and those that a load never got to send. */
   readonly unanswered: number
-  /** The latencies of the answered ones, by nearest rank and without the warm-up; `null` if there are none. */
+  /** The latencies of the answered ones, by nearest rank, without the warm-up and only for the lab's `timedAnswer`; `null` if there are none. */
   readonly p50Ms: Milliseconds | null
   readonly p99Ms: Milliseconds | null
   readonly maxMs: Milliseconds | null
@@ -77,7 +79,13 @@ export function samplesOf<Config, Op, Value>(
     const lost = { outcome: 'unanswered', isOfLoad: true, answer: unsentAnswer } as const
     return { name: nameOf(op), start, end, client: load?.unsentBy?.[index], ...lost }
   })
-  return [...samples.values(), ...unsent].sort((a, b) => a.start - b.start)
+  const all = [...samples.values(), ...unsent].sort((a, b) => a.start - b.start)
+  return withTimedAnswer(all, form?.timedAnswer)
+}
+
+function withTimedAnswer(samples: readonly Sample[], timed: string | undefined): readonly Sample[] {
+  if (timed === undefined || !samples.some(({ answer }) => answer === timed)) return samples
+  return samples.map((one) => (one.answer === timed ? one : { ...one, isUntimed: true }))
 }
 
 /** Whether clients asked, and no operation succeeded. The final reads do not count. */
@@ -128,8 +136,9 @@ export function byKey<Figure>(
 
 export function operationFigures(samples: readonly Sample[]): OperationFigures {
   const answered = samples.filter(({ outcome }) => outcome === 'answered')
-  const warm = answered.filter(({ isWarmUp }) => isWarmUp !== true)
-  const latencies = (warm.length > 0 ? warm : answered)
+  const timed = answered.filter(({ isUntimed }) => isUntimed !== true)
+  const warm = timed.filter(({ isWarmUp }) => isWarmUp !== true)
+  const latencies = (warm.length > 0 ? warm : timed)
     .map(({ start, end }) => (end - start) / 1000)
     .sort((a, b) => a - b)
   const failed = samples.filter(({ outcome }) => outcome === 'failed').length

@@ -1,5 +1,5 @@
 import type { Fact, Milliseconds, NodeId } from '@lockstep/process'
-import type { ResolvedScenario, Scenario } from '../scenario.ts'
+import type { Load, ResolvedScenario, Scenario } from '../scenario.ts'
 
 /** The value of a setting. `null` leaves an optional one out. */
 export type SettingValue = number | boolean | string | null
@@ -82,6 +82,20 @@ export interface Conflict {
   readonly why: Fact
 }
 
+/** A design that people know by its name, with a choice for each part. */
+export interface NamedDesign<Config = object> {
+  /** The value of the setting `design`. */
+  readonly name: string
+  /** A few English words, which `choice.design.NAME` translates. */
+  readonly label: string
+  /** What it does or repairs, in one sentence, which `design.NAME` translates. */
+  readonly note: string
+  /** The parts in which it differs from the lab's `config`. */
+  readonly config: Partial<Config>
+  /** Its own source files, which the Code tab shows before the form's. */
+  readonly code?: readonly string[]
+}
+
 /** A named thing that goes wrong: a button of the form, and a column of the table of designs. */
 export interface Failure<Config = object, Op = unknown> {
   readonly name: string
@@ -94,6 +108,8 @@ export interface Failure<Config = object, Op = unknown> {
   faults(
     scenario: Scenario<Config, Op> & { readonly config: Config },
   ): Scenario['faults'] | undefined
+  /** The settings that it changes, if it is the clients who do something wrong. It must be pure too. */
+  config?(scenario: Scenario<Config, Op> & { readonly config: Config }): Partial<Config>
 }
 
 /** The inputs for drawing one operation of a load. */
@@ -131,10 +147,26 @@ export interface Form<Config = object, Op = unknown, Value = unknown> {
   placesLeader?(config: Config): boolean
   /** The first conflict among the parts of a design. A scenario that has one does not run. */
   conflictIn?(config: Config): Conflict | undefined
+  /** From naive to sound. They are the choices of the setting `design`, and the page starts with the first. */
+  readonly designs?: readonly NamedDesign<Config>[]
+  /** How the page's first experiment differs from the new one, beside its design, and the moment that it shows first. */
+  readonly opening?: {
+    readonly scenario: Partial<Scenario<Config, Op>>
+    readonly atMs: Milliseconds
+  }
   /** One of them should have no faults, because the table of designs takes its latencies from that one. */
   readonly failures?: readonly Failure<Config, Op>[]
   /** How the runs of a search or of the table of designs differ from the new experiment, so that they are short. */
   readonly short?: Partial<Scenario<Config, Op>>
+  /** Until when such a run needs its load, under these settings, to show what the design does. */
+  neededMs?(scenario: Scenario<Config, Op> & { readonly config: Config }): Milliseconds
+  /** How the table of designs measures throughput: it counts a mark, in a short run under more load than a design takes. */
+  readonly throughput?: {
+    /** The heading of its column, such as 'Orders per second'. `throughput.LAB` translates it. */
+    readonly label: string
+    readonly mark: string
+    readonly scenario: Partial<Scenario<Config, Op>> & { readonly load: Load }
+  }
   /** The source files that the Code tab of a lab with parts shows, by their paths in the repository. */
   readonly code?: readonly string[]
   /** A load that is plainer than the swarm's workload. By default the lab's `generate` and `knobs` serve. */
@@ -152,6 +184,8 @@ export interface Form<Config = object, Op = unknown, Value = unknown> {
    * by it, and by the `why` of the other outcomes. `answer.WORDS` translates both.
    */
   answerOf?(value: Value): string | undefined
+  /** The one kind of answer that latencies describe, if the others are quick refusals. Each kind still has its own. */
+  readonly timedAnswer?: string
   readonly safeguards?: readonly Safeguard[]
   /** The marks with which a node gives up on its leader. The first one ends the detection of an outage. */
   readonly suspicionMarks?: readonly string[]

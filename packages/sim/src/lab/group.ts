@@ -19,7 +19,7 @@ export interface GroupOutline {
   readonly lesson?: string
 }
 
-/** One finished part of the handling of a request, like a span of distributed tracing. */
+/** One part of the handling of a request, like a span of distributed tracing. */
 export interface RequestSpan {
   /** The client operation that it belongs to, as `Views.requestOf` names it. */
   readonly request: string
@@ -29,6 +29,11 @@ export interface RequestSpan {
   /** The span ends with the event that reports it. */
   readonly tookMs: Milliseconds
   readonly isFailed?: boolean
+  /**
+   * Whether the part has not ended yet. It then began with the first such report, and lasts until one of the same
+   * name ends it. After a crash none does.
+   */
+  readonly isOpen?: boolean
   /** The id of the experiment that explains it, in any area. */
   readonly lesson?: string
 }

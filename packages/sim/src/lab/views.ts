@@ -1,4 +1,4 @@
-import type { Fact, Message, NodeId, TraceEvent } from '@lockstep/process'
+import type { Fact, Message, NodeId, TraceEvent, Verdict } from '@lockstep/process'
 import type { ResolvedScenario } from '../scenario.ts'
 import type { RequestSpan } from './group.ts'
 import type { Journal } from './journal.ts'
@@ -171,7 +171,12 @@ export interface Views<Op, Value> {
   readonly clientsTitle?: Label
   /** The name under which an operation's spans are reported. */
   requestOf?(op: Op, client: NodeId): string | undefined
-  /** The part of a request that ends with this event. */
+  /** The part of a request that begins, goes on or ends with this event. */
   requestSpan?(event: TraceEvent): RequestSpan | undefined
+  /**
+   * Whether an event did the harm that a checker found later, such as the write of a lost update. The page opens a
+   * violation at the first such event, and follows its request.
+   */
+  isHarm?(event: TraceEvent, violation: Verdict): boolean
   readonly console: ConsoleViews<Op>
 }

@@ -33,6 +33,9 @@ export async function mustSpeakChinese<Config, Op, Value>(
     gaps.checkIds(`unmodelled.${name}`, ...Object.keys(unmodelled))
   gaps.checkIds('safeguard', ...safeguards.map(({ mark }) => mark))
   gaps.checkIds('failure', ...(lab.form?.failures ?? []).map(({ name }) => name))
+  const designs = (lab.form?.designs ?? []).map(({ name }) => name)
+  for (const kind of ['design', 'choice.design']) gaps.checkIds(kind, ...designs)
+  if (lab.form?.throughput !== undefined) gaps.checkIds('throughput', lab.name)
   gaps.checkIds('flaw', ...lab.flaws.map(({ name }) => name))
   for (const line of console.examples.flatMap((one) => [one, `?${one}`, one.replace(/ .*/, '')])) {
     try {

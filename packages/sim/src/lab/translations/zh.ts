@@ -33,6 +33,8 @@ export const commonTranslationsZh: Sentences = {
   'setting.load.clients': '客户端数',
   'setting.load.thinkMs': '请求之间的间隔',
   'setting.load.perSecond': '每秒到达的请求',
+  'setting.load.burst': '同一时刻到达的请求数',
+  'setting.design': '方案',
   'setting.load.fromMs': '负载开始时间',
   'setting.load.writeShare': '写操作占比',
   'setting.load.keys': '键的个数',

@@ -1,0 +1,73 @@
+/** The single runs of a search and of a table of designs. */
+import { type Verdict, worded } from '@lockstep/process'
+import { execute, type ExecutionOptions, type Run } from '../execution.ts'
+import { failureNamed, underFailure } from '../experiment/failures.ts'
+import { withoutAbsentees } from '../experiment/placement.ts'
+import { faultSpansIn, skippedFaultsIn } from '../figures/fault-spans.ts'
+import { operationFigures, perSecond, samplesOf, withWarmUp } from '../figures/samples.ts'
+import type { Lab } from '../lab/lab.ts'
+import { run } from '../run.ts'
+import type { Scenario } from '../scenario.ts'
+import { configOf, isProfile } from '../write-out.ts'
+import type { Trial } from './table.ts'
+
+const fact = worded(
+  'sim.failure-missed',
+  'The failure found nothing to hit, so this run does not test it',
+)
+const missed: Verdict = { is: 'unknown', by: 'failure', text: fact.text, fact }
+
+/** A short run under a named failure, as long as its settings need; `undefined` if that has nothing to hit. */
+export function trialScenario(lab: Lab, given: Scenario, failure: string): Scenario | undefined {
+  const failing = underFailure(lab, given, failureNamed(lab, failure))
+  if (failing === undefined) return undefined
+  const neededMs = lab.form?.neededMs?.({ ...failing, config: configOf(lab, failing) }) ?? 0
+  const healMs = Math.max(failing.healMs, Math.ceil(neededMs))
+  return withoutAbsentees(lab, { ...failing, healMs })
+}
+
+/** Runs a scenario under a named failure; `undefined` if that has nothing to hit. */
+export async function runTrial(
+  lab: Lab,
+  given: Scenario,
+  failure: string,
+  options: ExecutionOptions = {},
+): Promise<Trial | undefined> {
+  const scenario = trialScenario(lab, given, failure)
+  if (scenario === undefined) return undefined
+  const result = await run(lab, scenario, { keeping: { rows: 'none', hash: 'none' }, ...options })
+  const isDrawn = isProfile(scenario.faults)
+  const verdict = !isDrawn && hasMissed(result) ? missed : result.verdict
+  const skippedFaults = isDrawn ? 0 : skippedFaultsIn(result).length
+  const total = operationFigures(
+    withWarmUp(samplesOf(lab, result), faultSpansIn(result), 1000 * scenario.healMs),
+  )
+  return { scenario, verdict, total, skippedFaults }
+}
+
+/** A run that holds says nothing about a failure that hit nobody. */
+function hasMissed({ verdict, faults = [] }: Run): boolean {
+  return verdict.is === 'holds' && faults.length > 0 && faults.every((one) => !one.hasEffect)
+}
+
+/** How often a design reaches the mark of its lab's `throughput` in a second; `undefined` if the lab has none. */
+export async function measureThroughput(
+  lab: Lab,
+  design: Scenario,
+  options: ExecutionOptions = {},
+): Promise<number | undefined> {
+  if (lab.form?.throughput === undefined) return undefined
+  const { mark, scenario: own } = lab.form.throughput
+  const scenario = { ...design, ...own, config: { ...design.config, ...own.config }, faults: [] }
+  const execution = execute(lab, withoutAbsentees(lab, scenario), {
+    keeping: { hash: 'none' },
+    invariants: false,
+    ...options,
+  })
+  // The backlog of an overloaded design is of no interest, so the run is not finished.
+  await execution.advance({ untilMs: scenario.healMs })
+  const reached = [...execution.trace.events()].filter(
+    ({ kind, name }) => kind === 'mark' && name === mark,
+  )
+  return perSecond(reached.length, 1000 * (scenario.healMs - own.load.fromMs))
+}
