@@ -21,8 +21,11 @@ import {
 } from '@lockstep/sim/internal'
 import { table } from './terminal/output.ts'
 
-export const figuresNote =
-  'Percentiles are of the answered operations. Simulated time has network and disks in it, but no CPU.'
+/** What the percentiles of a run or a variation describe. */
+export function figuresNote(timedAnswer: string | undefined): string {
+  const timed = timedAnswer === undefined ? 'answered operations' : `answer '${timedAnswer}'`
+  return `Percentiles are of the ${timed}. Simulated time has network and disks in it, but no CPU.`
+}
 
 /** A listed fault that was skipped or refused. */
 export interface SkippedFault {

@@ -227,7 +227,7 @@ function lines(subject: RunSubject, result: Run, findings: Findings): string[] {
         'Faults',
         skipped.map(({ atMs, text }) => `at ${atMs} ms: ${text}`),
       ),
-      ...labelled('Figures', [...figureLines(lab, figures), figuresNote]),
+      ...labelled('Figures', [...figureLines(lab, figures), figuresNote(figures.timedAnswer)]),
       ...labelled('Like', presetLines(lab, scenario)),
       [
         'Run',

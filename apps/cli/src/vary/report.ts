@@ -65,7 +65,7 @@ export function variationLines(
     ...table([[plan.setting, ...paths, 'not answered', 'verdicts'], ...rows]),
     '',
     'Each figure is the median over the seeds, with its range.',
-    figuresNote,
+    figuresNote(plan.lab.form?.timedAnswer),
     ...(preset === undefined ? [] : [`Behaves like ${preset}.`]),
     ...(failures.length === 0 ? [] : ['', ...failures]),
     ...(runs.length === plan.variants.length

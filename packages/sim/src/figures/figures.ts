@@ -53,6 +53,8 @@ export interface Figures extends Partial<Pick<SiteFigures, 'outages' | 'phases'>
   readonly fromMs: Milliseconds
   readonly toMs: Milliseconds
   readonly total: OperationFigures
+  /** The one kind of answer that the latencies describe, if they leave out others. Those of `answers` do not. */
+  readonly timedAnswer?: string
   /** By the name of the operation, such as `put`. */
   readonly operations: Readonly<Record<string, OperationFigures>>
   /** The answers that came after the period, when the load had ended. They are in no rate, cost or chart. */
@@ -159,11 +161,13 @@ export function figuresFrom(measured: Measured): Figures {
   const whole = breakdownOf(samples, period)
   const answered = samples.filter((one) => one.outcome === 'answered' && one.end <= to).length
   const ready = samples.reduce((at, one) => (one.isWarmUp ? Math.max(at, one.end) : at), from)
+  const timedAnswer = timedAnswerIn(samples)
   const figures: Figures = {
     fromMs: from / 1000,
     toMs: to / 1000,
     readyMs: ready / 1000,
     ...whole,
+    ...(timedAnswer !== undefined && { timedAnswer }),
     lateAnswers: whole.total.answered - answered,
     sites: byKey(
       samples,
@@ -184,6 +188,12 @@ export function figuresFrom(measured: Measured): Figures {
   const fact = headlineOf(whole, figures.failovers ?? [], samples, period, leadership.events)
   const text = new Speaker({ sentences: figureSentences.en }).say(fact)
   return { headline: { ...fact, text }, ...figures }
+}
+
+function timedAnswerIn(samples: readonly Sample[]): string | undefined {
+  const answered = samples.filter(({ outcome }) => outcome === 'answered')
+  const timed = answered.filter(({ isUntimed }) => isUntimed !== true)
+  return timed.length < answered.length ? timed[0]?.answer : undefined
 }
 
 function costsOf(

@@ -3,7 +3,7 @@ import type { Failover, Figures, SiteFigures } from '@lockstep/sim'
 import { faultPhases, notesOn, worstFailover } from '@lockstep/sim/internal'
 import { createMemo, For, Index, type JSX, Show } from 'solid-js'
 import { amount, milliseconds, words } from '../form/words.ts'
-import { answerText, figureSentence, outageText } from '../form/figure-words.ts'
+import { answerText, figureSentence, outageText, timedNote } from '../form/figure-words.ts'
 import type { Column } from '../compare/column.ts'
 
 /** The answer of each run, with what a reader must know beside it. */
@@ -27,6 +27,7 @@ export function Answers(props: { columns: readonly Column[] }): JSX.Element {
               </p>
             )}
           </Show>
+          <Show when={timedNote(column().figures)}>{(note) => <p class="meta">{note()}</p>}</Show>
           <Show when={worstFailover(column().figures.failovers)}>
             {(failover) => <FailoverParts failover={failover()} scaleMs={scaleMs()} />}
           </Show>

@@ -6,6 +6,7 @@ import { ticksBetween } from '../../pictures/ticks.ts'
 import { speakerOf } from '../../translate-run.ts'
 import { axisWidth, type Band, heightOf, scaleOf, ValueAxis } from './axis.tsx'
 import type { Column } from '../compare/column.ts'
+import { timedNote } from '../form/figure-words.ts'
 import { amount, capitalized, milliseconds, moment, words } from '../form/words.ts'
 
 const height = 216
@@ -264,6 +265,9 @@ function Legend(
         <span class="key unanswered">{words.time.failed}</span>
         <span class="key p50">p50</span>
         <span class="key p99">p99</span>
+        <Show when={timedNote(props.figures)}>
+          {(note) => <span class="key fault-key">{note()}</span>}
+        </Show>
         <Index each={shownFaults(props.figures).slice(0, numberedMax)}>
           {(_, index) => <span class="key fault-key">{say(index)}</span>}
         </Index>

@@ -21,6 +21,11 @@ export function answerText(run: Run | undefined, kind: Pick<AnswerKind, 'words' 
     : translate(kind.words, id)
 }
 
+/** Says which answers a run's latencies describe, unless they describe all. */
+export function timedNote({ timedAnswer }: Pick<Figures, 'timedAnswer'>): string | undefined {
+  return timedAnswer && words.figures.timed(translate(timedAnswer, `answer.${timedAnswer}`))
+}
+
 /** A time that has not ended is a lower bound. */
 export function outageText(outage: Pick<Outage, 'ms' | 'hasEnded'> | null | undefined): string {
   return `${outage?.hasEnded === false ? '≥ ' : ''}${milliseconds(outage?.ms)}`
