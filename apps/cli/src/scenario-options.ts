@@ -59,7 +59,7 @@ export async function resolveScenario(
 
 /** The scenario of a target under the options. Throws a `UsageError` that begins with `problem` for a bad setting. */
 export function adjusted(
-  { lab, scenario }: Target,
+  { lab, scenario }: Pick<Target, 'lab' | 'scenario'>,
   { seed: given, flaw = [], failure, set }: ScenarioFlags,
   problem = 'This scenario cannot run with these settings.',
 ): Adjusted {

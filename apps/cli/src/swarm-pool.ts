@@ -1,5 +1,6 @@
 import { emptySwarm, mergeSwarms, type Shrunk, type SwarmReport } from '@lockstep/sim'
 import type { LabCode } from './campaign/lab-code.ts'
+import type { ResultOf, SingleRun } from './single-runs.ts'
 import { AbortedRunError } from './swarm-abort.ts'
 import {
   type Example,
@@ -67,6 +68,11 @@ export class SwarmPool implements TaskExecutor {
   ): Promise<Shrunk<object, unknown> | undefined | 'aborted'> {
     const task = { type: 'minimize', seed } as const
     return unlessAborted(this.#submit<Shrunk<object, unknown> | undefined>(task, onRun), 'aborted')
+  }
+
+  /** Rejects with an `AbortedRunError` if the run ends its thread. */
+  run<Run extends SingleRun>(run: Run): Promise<ResultOf<Run>> {
+    return this.#submit(run, undefined, 'last')
   }
 
   /** Drops the waiting tasks, and terminates the threads that have one. Those tasks never settle. */

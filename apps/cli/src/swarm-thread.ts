@@ -2,6 +2,7 @@ import { Worker } from 'node:worker_threads'
 import { programAt } from '@lockstep/playground/node'
 import { messageOf } from '@lockstep/process/async'
 import type { Scenario } from '@lockstep/sim'
+import type { SingleRun } from './single-runs.ts'
 import { AbortedRunError, type AbortReason } from './swarm-abort.ts'
 import { ThreadProgress } from './swarm-progress.ts'
 import type { Task } from './swarm-task.ts'
@@ -24,6 +25,7 @@ export interface ThreadData extends SwarmTarget {
 
 export type ThreadTask =
   | Task
+  | SingleRun
   | { readonly type: 'minimize'; readonly seed: number }
   | { readonly type: 'fingerprint' }
   | { readonly type: 'code' }

@@ -4,6 +4,7 @@ import { reloadLab } from '@lockstep/playground/load-lab'
 import { unreachable } from '@lockstep/process'
 import { Hash, type Lab, run, shrink } from '@lockstep/sim'
 import { labCodeOf } from './campaign/lab-code.ts'
+import { performRun } from './single-runs.ts'
 import { ThreadProgress } from './swarm-progress.ts'
 import { inlineExecutor } from './swarm-task.ts'
 import type { ThreadData, ThreadMessage, ThreadTask } from './swarm-thread.ts'
@@ -57,6 +58,11 @@ async function responseTo(task: ThreadTask): Promise<unknown> {
       return inlineExecutor(lab, scenario, onRun).shrink(task)
     case 'minimize':
       return minimize(task.seed)
+    case 'trial':
+    case 'throughput':
+    case 'figures':
+      onRun(task.scenario.seed)
+      return performRun(lab, task)
     case 'fingerprint':
       return fingerprint()
     case 'code':

@@ -18,6 +18,8 @@ import { UsageError } from './terminal/usage.ts'
 /** The scenario that `lockstep run` runs, and where it comes from. */
 export interface Target {
   readonly lab: Lab
+  /** The name or the file from which another thread loads the lab. */
+  readonly source: string
   readonly scenario: Scenario
   /** Absent for a file or a link. */
   readonly experiment: Experiment | undefined
@@ -32,7 +34,7 @@ export interface Target {
 export async function resolveTarget(target: string, labFile: string | undefined): Promise<Target> {
   if (isLabFile(target)) {
     const lab = await loadLab(target)
-    return { lab, scenario: lab.scenario, experiment: undefined, isStored: false }
+    return { lab, source: target, scenario: lab.scenario, experiment: undefined, isStored: false }
   }
   const own = labFile === undefined ? undefined : await loadLab(labFile)
   const known = own === undefined ? labs : [own, ...labs]
@@ -40,14 +42,16 @@ export async function resolveTarget(target: string, labFile: string | undefined)
   const experiment = experimentIn(target, lessons)
   const scenario = experiment?.scenario ?? (await readScenario(target, known))
   const lab = own?.name === scenario.lab ? own : labNamed(scenario.lab)
-  return { lab, scenario, experiment, isStored: experiment === undefined }
+  const source = (lab === own ? labFile : undefined) ?? lab.name
+  return { lab, source, scenario, experiment, isStored: experiment === undefined }
 }
 
 /** The blank experiment of a lab, by the lab's name or file. `labFile` adds a lab to the areas. */
-export async function blankTarget(source: string, labFile: string | undefined): Promise<Target> {
+export async function blankTarget(name: string, labFile: string | undefined): Promise<Target> {
   const own = labFile === undefined ? undefined : await loadLab(labFile)
-  const lab = own?.name === source ? own : await loadLab(source)
-  return { lab, scenario: blankScenario(lab), experiment: undefined, isStored: false }
+  const lab = own?.name === name ? own : await loadLab(name)
+  const source = (lab === own ? labFile : undefined) ?? name
+  return { lab, source, scenario: blankScenario(lab), experiment: undefined, isStored: false }
 }
 
 /** Finds an experiment by its id, or by a page URL that has no scenario of its own. */

@@ -10,28 +10,61 @@ const set = (...values: string[]): string[] => values.flatMap((value) => ['--set
 /** The shop without an ensemble, which runs fastest. */
 const plain = set('ids=uuid', 'lock=none', 'tx=none')
 
+const named = join(import.meta.dirname, 'designs-lab.ts')
+const designs = (...args: string[]) => inProcess('designs', named, '--workers', '1', ...args)
+
 test('the table has a row for each design, and the link of a cell replays its run', async () => {
+  const { code, stdout } = await designs('--json')
+  const { parts, rows } = JSON.parse(stdout)
+  expect([code, parts]).toEqual([0, ['guard']])
+  expect(rows).toMatchObject([
+    { design: { guard: 'none' }, is: 'unsafe', cells: [{ runs: 8 }, { runs: 2 }] },
+    { design: { guard: 'lock' }, is: 'safe' },
+  ])
+  const { link, verdict } = rows[0].cells[1]
+  const replay = await inProcess('run', `#${link}`, '--lab', named, '--json')
+  expect(JSON.parse(replay.stdout).verdict).toEqual(verdict)
+})
+
+test('named designs have their names, and take a setting that the first one lacks', async () => {
   await inDirectory(async (directory) => {
     const file = join(directory, 'designs.csv')
-    const args = ['designs', 'shop', ...plain, '--seeds', '1', '--json', '--csv', file]
-    const { code, stdout } = await inProcess(...args)
-    const { parts, rows } = JSON.parse(stdout)
-    expect([code, parts]).toEqual([0, ['stock', 'fence']])
-    expect(rows).toMatchObject([
-      { design: { stock: 'read-then-write' }, is: 'unsafe' },
-      { design: { stock: 'conditional' }, cells: { 0: { is: 'holds', runs: 1 } } },
+    const { stdout } = await designs('--parts', 'design', ...set('waitMs=30'), '--csv', file)
+    expect(stdout).toMatch(/^naive +unsafe .*breaks 'once' +5\.0 .* 2\nlocked +safe .* 30\.0 /m)
+    expect(stdout).toMatch(/answer 'taken'.*\n.* 40 requests/)
+    const lines = (await readFile(file, 'utf8')).trim().split('\r\n')
+    expect(lines.map((line) => line.split(',', 2).join())).toEqual([
+      'design,guard',
+      'naive,none',
+      'locked,lock',
     ])
-    const { link, verdict } = rows[0].cells.find(({ is }: { is: string }) => is === 'violated')
-    expect(JSON.parse((await inProcess('run', `#${link}`, '--json')).stdout).verdict).toEqual(
-      verdict,
-    )
-    expect((await readFile(file, 'utf8')).trim().split('\r\n')).toHaveLength(3)
   })
+})
+
+test("the table of a lab's file is the same for any number of workers", async () => {
+  const args = ['--parts', 'design', '--json']
+  const alone = await designs(...args)
+  expect(JSON.parse(alone.stdout).rows[1]).toMatchObject({ name: 'locked', throughput: 2 })
+  expect(await designs(...args, '--workers', '2')).toEqual(alone)
+})
+
+test('run says which answer its percentiles describe', async () => {
+  const { stdout } = await inProcess('run', named, '--new')
+  expect(stdout).toContain("Percentiles are of the answer 'taken'")
 })
 
 test('the printed table names the broken rule, and a failure that does not apply', async () => {
   const fixed = set('stock=read-then-write', 'fence=false')
-  const { stdout } = await inProcess('designs', 'shop', ...plain, ...fixed, '--seeds', '1')
+  const { stdout } = await inProcess(
+    'designs',
+    'shop',
+    ...plain,
+    ...fixed,
+    '--seeds',
+    '1',
+    '--workers',
+    '1',
+  )
   expect(stdout).toMatch(/^unsafe .*breaks '.+does not apply/m)
 })
 
@@ -60,6 +93,7 @@ test.each([
   [['designs', 'raft'], /has parts/],
   [['designs', 'shop', '--parts', 'stock,colour'], /one of ids, stock.*colour/],
   [['designs', 'shop', '--parts', 'lock', ...set('lock=none')], /cannot fix it/],
+  [['designs', 'shop', '--parts', 'design', ...set('lock=none')], /cannot fix lock/],
 ])('%j is refused with the reason', async (args, reason) => {
   const { code, stderr } = await inProcess(...args)
   expect(stderr).toMatch(reason)

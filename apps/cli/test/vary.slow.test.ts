@@ -8,7 +8,8 @@ import { probe } from './echo-lab.ts'
 import { inProcess, interrupt } from './in-process.ts'
 
 const echo = join(import.meta.dirname, 'echo-lab.ts')
-const vary = (...args: string[]) => inProcess('vary', echo, '--new', ...args)
+/** With one worker the runs take place in this thread, where `probe` sees them. */
+const vary = (...args: string[]) => inProcess('vary', echo, '--new', '--workers', '1', ...args)
 
 afterEach(() => {
   vi.restoreAllMocks()
@@ -47,6 +48,14 @@ test('JSON and CSV have every run, with values of the type of the setting', asyn
       '20,2,holds',
     ])
   })
+})
+
+test('other threads make the runs, with the same output', async () => {
+  const args = ['echo', '--new', '--lab', echo, 'fate', '--seeds', '4', '--json', '--workers']
+  const alone = await inProcess('vary', ...args, '1')
+  const onRun = vi.spyOn(probe, 'onRun')
+  expect(await inProcess('vary', ...args, '2')).toEqual(alone)
+  expect([JSON.parse(alone.stdout).runs.length, onRun.mock.calls.length]).toEqual([12, 0])
 })
 
 test.each(['violated', 'unknown'])(
@@ -112,7 +121,18 @@ test('a skipped fault and an outage without an end survive in the table and in t
   const link = `#${encodeLink({ ...blankScenario(labNamed('raft')), healMs: 3_000, faults })}`
   await inDirectory(async (directory) => {
     const file = join(directory, 'runs.csv')
-    const { stdout } = await inProcess('vary', link, 'nodes', '3', '--seeds', '1', '--csv', file)
+    const { stdout } = await inProcess(
+      'vary',
+      link,
+      'nodes',
+      '3',
+      '--seeds',
+      '1',
+      '--workers',
+      '1',
+      '--csv',
+      file,
+    )
     expect(stdout).toMatch(/^3 .* at least \d.* no end in 1 run.* a fault was skipped in 1 run$/m)
     const [names = [], cells = []] = (await readFile(file, 'utf8'))
       .split('\r\n')

@@ -1,26 +1,31 @@
 import { loadLab } from '@lockstep/playground/load-lab'
 import {
-  compareDesigns,
   type DesignPlanOptions,
   type Lab,
   planDesigns,
+  type Scenario,
+  settingsOf,
   shortScenario,
+  withSettings,
 } from '@lockstep/sim'
-import { designLimits, partsOf } from '@lockstep/sim/internal'
+import { designLimits, designSetting, openingScenario, partsOf } from '@lockstep/sim/internal'
 import type { Command } from 'commander'
 import { printAdjustments } from '../adjustments.ts'
+import { withRunner } from '../runner.ts'
 import { adjusted, orUsageError, type ScenarioFlags } from '../scenario-options.ts'
+import { workersOption } from '../swarm-options.ts'
 import { integerBetween, repeated, seed } from '../terminal/arguments.ts'
 import { checkCsvFile, writeCsv } from '../terminal/csv-file.ts'
 import { printJson, printLine } from '../terminal/output.ts'
-import { progressBar } from '../terminal/progress-bar.ts'
 import { setOption } from '../terminal/set-option.ts'
 import { UsageError } from '../terminal/usage.ts'
+import { filledTable } from './fill.ts'
 import { designLines, designRecords, designReport } from './report.ts'
 
 interface DesignsOptions extends Pick<ScenarioFlags, 'seed' | 'flaw' | 'set'> {
   readonly parts?: string
   readonly seeds: number
+  readonly workers: number
   readonly csv?: string
   readonly json?: boolean
 }
@@ -28,6 +33,7 @@ interface DesignsOptions extends Pick<ScenarioFlags, 'seed' | 'flaw' | 'set'> {
 const examples = `
 Examples:
   lockstep designs shop
+  lockstep designs shop --parts design
   lockstep designs shop --parts tx,log --set stock=conditional --seeds 20`
 
 const noTable = 'There is no table for these options.'
@@ -39,7 +45,7 @@ export function addDesigns(program: Command): void {
     .argument('<lab>', 'a lab with parts, such as shop, or a file such as ./my-lab.ts')
     .option(
       '--parts <names>',
-      "the parts to combine, such as stock,lock, or 'all'; by default the lab says",
+      "the parts to combine, such as stock,lock, or 'all', or 'design' for the named designs; by default the lab says",
     )
     .addOption(setOption((text) => text))
     .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
@@ -50,6 +56,7 @@ export function addDesigns(program: Command): void {
       integerBetween(1, designLimits.seeds),
       designLimits.usualSeeds,
     )
+    .addOption(workersOption())
     .option('--csv <file>', 'write the table to a file, one row per design')
     .option('--json', 'print one JSON document, with a link for each cell')
     .addHelpText('after', examples)
@@ -58,24 +65,21 @@ export function addDesigns(program: Command): void {
 
 async function designsCommand(source: string, options: DesignsOptions): Promise<void> {
   const lab = await loadLab(source)
-  const chosen = choose(lab, options)
-  const { designs, failures, seeds } = orUsageError(noTable, () => planDesigns(lab, chosen))
+  const isNamed = options.parts === designSetting && lab.form?.designs !== undefined
+  const chosen = isNamed ? chooseNamed(lab, options) : choose(lab, options)
+  const plan = orUsageError(noTable, () => planDesigns(lab, chosen))
   if (options.csv !== undefined) await checkCsvFile(options.csv)
-  const bar = progressBar('runs', designs.length * failures.length * seeds)
-  const table = await compareDesigns(lab, {
-    ...chosen,
-    onProgress: (_, done) => bar.update(done),
-  }).finally(() => bar.stop())
+  const { workers } = options
+  const table = await withRunner({ lab, source, workers }, (runner) => filledTable(plan, runner))
   if (options.json === true) printJson(designReport(table))
-  else for (const line of designLines(table)) printLine(line)
+  else for (const line of designLines(lab, table)) printLine(line)
   if (options.csv !== undefined) await writeCsv(options.csv, designRecords(table))
 }
 
 /** A part that `--set` gives is fixed, so it is not among those that the lab compares by default. */
 function choose(lab: Lab, options: DesignsOptions): DesignPlanOptions {
   const usual = orUsageError(noTable, () => planDesigns(lab))
-  const target = { lab, scenario: shortScenario(lab), experiment: undefined, isStored: false }
-  const { scenario, adjustments } = adjusted(target, options)
+  const { scenario, adjustments } = adjusted({ lab, scenario: shortScenario(lab) }, options)
   const isSet = (name: string): boolean => Object.hasOwn(options.set ?? {}, name)
   const named = options.parts === 'all' ? undefined : options.parts?.split(',')
   const both = named?.find(isSet)
@@ -85,4 +89,28 @@ function choose(lab: Lab, options: DesignsOptions): DesignPlanOptions {
   const parts = named ?? offered.filter((name) => !isSet(name))
   printAdjustments(adjustments.filter((one) => !('setting' in one && parts.includes(one.setting))))
   return { scenario, parts, fixed: Object.keys(options.set ?? {}), seeds: options.seeds }
+}
+
+/** Without options it is the table that the page shows first. */
+function chooseNamed(lab: Lab, options: DesignsOptions): DesignPlanOptions {
+  const names = Object.keys(options.set ?? {})
+  const parts = [designSetting, ...partsOf(lab).map(({ name }) => name)]
+  const part = names.find((name) => parts.includes(name))
+  if (part !== undefined)
+    throw new UsageError(`The named designs choose every part, so --set cannot fix ${part}.`)
+  const short = shortScenario(lab, openingScenario(lab))
+  const { scenario } = adjusted({ lab, scenario: designWith(lab, short, names) }, options)
+  return { scenario, parts: [designSetting], seeds: options.seeds }
+}
+
+/** A setting without effect is refused, so the TTL of a lock must be set in a design that has one. */
+function designWith(lab: Lab, scenario: Scenario, settings: readonly string[]): Scenario {
+  const hasAll = (one: Scenario): boolean => {
+    const known = settingsOf(lab, one).map(({ name }) => name)
+    return settings.every((name) => known.includes(name))
+  }
+  const designs = (lab.form?.designs ?? []).map(({ name }) =>
+    withSettings(lab, scenario, { [designSetting]: name }),
+  )
+  return designs.find(hasAll) ?? scenario
 }

@@ -1,33 +1,72 @@
 /** A table of designs as text, JSON and CSV. */
 import { counted } from '@lockstep/process/internal'
-import { type DesignCell, type DesignRow, type DesignTable, encodeLink } from '@lockstep/sim'
+import {
+  type DesignCell,
+  type DesignRow,
+  type DesignTable,
+  encodeLink,
+  type Lab,
+} from '@lockstep/sim'
 import { type Cell, cellCaveats } from '@lockstep/sim/internal'
 import { caveatTexts } from '../figure-lines.ts'
 import { table } from '../terminal/output.ts'
 
-export function designLines({ scenario, rows, failures, seeds }: DesignTable): readonly string[] {
+export function designLines(lab: Lab, designs: DesignTable): readonly string[] {
+  const { scenario, rows, failures, seeds } = designs
+  const { varying, fixed } = partsIn(rows)
+  const titleOf = (row: DesignRow): readonly string[] =>
+    row.name === undefined ? varying.map((name) => valueIn(row, name)) : [row.name]
+  const { throughput, timedAnswer } = lab.form ?? {}
+  const head = [
+    ...(designs.names === undefined ? varying : ['design']),
+    'verdict',
+    ...failures,
+    'p50 ms',
+    'p99 ms',
+    'available',
+    ...(throughput === undefined ? [] : [throughput.label.toLowerCase()]),
+  ]
+  const body = rows.map((row) => [
+    ...titleOf(row),
+    row.is,
+    ...row.cells.map(textOf),
+    ...[row.p50Ms, row.p99Ms].map((ms) => ms?.toFixed(1) ?? '-'),
+    row.availability === null ? '-' : `${(100 * row.availability).toFixed(1)} %`,
+    ...(row.throughput === undefined ? [] : [row.throughput.toFixed(0)]),
+  ])
+  const timed = timedAnswer === undefined ? '' : `that of the answer '${timedAnswer}', `
+  const offered = throughput?.scenario.load.perSecond
+  const cap =
+    offered === undefined
+      ? ''
+      : ` It cannot exceed the ${offered} requests that arrive each second.`
+  return [
+    `${counted(rows.length, 'design')} of ${scenario.lab}${fixed.length === 0 ? '' : `, with ${fixed.join(' ')}`}`,
+    '',
+    ...table([head, ...body]),
+    '',
+    `A cell names the rule that broke within ${counted(seeds, 'seed')} from ${scenario.seed}. Runs that hold are evidence, and no proof.`,
+    `Latency is ${timed}without a fault. Availability is under the worst failure, apart from random faults.`,
+    ...(throughput === undefined
+      ? []
+      : [`The last column is from one more run, under heavy load and without a fault.${cap}`]),
+    '--json has a link to each run.',
+  ]
+}
+
+/** The names of the parts in which the rows differ, and the others with their values. */
+function partsIn(rows: readonly DesignRow[]): Record<'varying' | 'fixed', readonly string[]> {
   const names = [...new Set(rows.flatMap(({ design }) => Object.keys(design)))]
-  const valueIn = ({ design }: DesignRow, name: string): string => String(design[name] ?? '-')
   const valuesOf = (name: string): string[] => [...new Set(rows.map((row) => valueIn(row, name)))]
   const varying = names.filter((name) => valuesOf(name).length > 1)
   const fixed = names.flatMap((name) =>
     varying.includes(name) ? [] : `${name}=${valuesOf(name).join()}`,
   )
-  const body = rows.map((row) => [
-    ...varying.map((name) => valueIn(row, name)),
-    row.is,
-    ...row.cells.map(textOf),
-    ...[row.p50Ms, row.p99Ms].map((ms) => ms?.toFixed(1) ?? '-'),
-    row.availability === null ? '-' : `${(100 * row.availability).toFixed(1)} %`,
-  ])
-  return [
-    `${counted(rows.length, 'design')} of ${scenario.lab}${fixed.length === 0 ? '' : `, with ${fixed.join(' ')}`}`,
-    '',
-    ...table([[...varying, 'verdict', ...failures, 'p50 ms', 'p99 ms', 'available'], ...body]),
-    '',
-    `A cell names the rule that broke within ${counted(seeds, 'seed')} from ${scenario.seed}. Runs that hold are evidence, and no proof.`,
-    'Latency is without a fault, and availability under the worst failure. --json has a link to each run.',
-  ]
+  return { varying, fixed }
+}
+
+function valueIn({ design }: DesignRow, part: string): string {
+  return String(design[part] ?? '-')
 }
 
 export function designReport({ scenario, parts, failures, seeds, rows }: DesignTable): object {
@@ -49,7 +88,8 @@ export function designRecords({
   rows,
   scenario,
 }: DesignTable): readonly Readonly<Record<string, Cell>>[] {
-  return rows.map(({ design, is, cells, ...figures }) => ({
+  return rows.map(({ name: named, design, is, cells, ...figures }) => ({
+    ...(named !== undefined && { design: named }),
     ...Object.fromEntries(Object.entries(design).map(([name, value]) => [name, String(value)])),
     verdict: is,
     ...Object.fromEntries(cells.map((cell) => [`failure.${cell.failure}`, textOf(cell)])),

@@ -1,5 +1,5 @@
-import { execute, figuresOf } from '@lockstep/sim'
-import { type MeasuredVariant, metricsOf } from '@lockstep/sim/internal'
+import type { MeasuredVariant, Variant } from '@lockstep/sim/internal'
+import type { Runner } from '../runner.ts'
 import type { Plan } from './plan.ts'
 
 /** A variant that has run. */
@@ -8,21 +8,26 @@ export interface VariantRun extends MeasuredVariant {
   readonly failure?: { readonly text: string; readonly replay: string }
 }
 
-/** Runs the variants in their order. Once the signal aborts, the run in progress is dropped. */
-export async function* measure(plan: Plan, signal: AbortSignal): AsyncGenerator<VariantRun> {
-  const { lab } = plan
-  const options = { keeping: { rows: 'columns', hash: 'none' } } as const
+/** Yields the runs in the order of their variants, whichever ends first. */
+export async function* measure(plan: Plan, runner: Runner): AsyncGenerator<VariantRun> {
+  const ahead: Promise<VariantRun>[] = []
   for (const variant of plan.variants) {
-    const execution = execute(lab, plan.scenarioOf(variant), options)
-    await execution.advance({ stop: () => signal.aborted })
-    if (signal.aborted) return
-    const result = execution.finish()
-    const { is, text } = result.verdict
-    yield {
-      ...variant,
-      verdict: is,
-      metrics: metricsOf(figuresOf(lab, result)),
-      ...(is !== 'holds' && { failure: { text, replay: plan.replayOf(variant) } }),
-    }
+    const run = runOf(plan, variant, runner)
+    // An error is rethrown when its run is yielded.
+    run.catch(() => {})
+    if (ahead.push(run) === runner.concurrency) yield* ahead.splice(0, 1)
+  }
+  yield* ahead
+}
+
+async function runOf(plan: Plan, variant: Variant, runner: Runner): Promise<VariantRun> {
+  const scenario = plan.scenarioOf(variant)
+  const { verdict, metrics } = await runner.run({ type: 'figures', scenario })
+  const { is, text } = verdict
+  return {
+    ...variant,
+    verdict: is,
+    metrics,
+    ...(is !== 'holds' && { failure: { text, replay: plan.replayOf(variant) } }),
   }
 }

@@ -20,6 +20,8 @@ import { UsageError } from '../terminal/usage.ts'
 /** The runs of a variation. */
 export interface Plan {
   readonly lab: Lab
+  /** The name or the file of the lab. */
+  readonly source: string
   /** The scenario before the setting is varied. */
   readonly scenario: Scenario
   readonly flaws: readonly string[]
@@ -40,7 +42,7 @@ export async function planOf(
 ): Promise<Plan> {
   if (setting === 'seed') throw new UsageError('Vary another setting, and the seed with --seeds.')
   const { target, scenario } = await resolveScenario(name, flags)
-  const { lab } = target
+  const { lab, source } = target
   const { seed: _, [setting]: __, ...others } = flags.set ?? {}
   const flagsOf = ({ value, seed }: Variant): ScenarioFlags => ({
     ...flags,
@@ -67,6 +69,7 @@ export async function planOf(
   const replayOf = (variant: Variant): string => runCommandOf(name, flagsOf(variant))
   return {
     lab,
+    source,
     scenario,
     flaws: scenario.flaws ?? [],
     setting,

@@ -2,7 +2,9 @@ import { type EndingSignal, endingSignal, exitCodeOfSignal } from '@lockstep/clu
 import { type Cell, columnOf, variantRow, variationLimits } from '@lockstep/sim/internal'
 import type { Command } from 'commander'
 import { givenContext } from '../csv-context.ts'
+import { withRunner } from '../runner.ts'
 import { type ScenarioFlags, withScenarioFlags } from '../scenario-options.ts'
+import { workersOption } from '../swarm-options.ts'
 import { integerBetween, repeated } from '../terminal/arguments.ts'
 import { checkCsvFile, writeCsv } from '../terminal/csv-file.ts'
 import { expectationOf } from '../terminal/expectation.ts'
@@ -15,6 +17,7 @@ import { pointsOf, variationLines } from './report.ts'
 
 interface VaryOptions extends ScenarioFlags {
   readonly seeds: number
+  readonly workers: number
   readonly figure?: readonly string[]
   readonly csv?: string
   readonly json?: boolean
@@ -52,6 +55,7 @@ export function addVary(program: Command): void {
       'a figure to show, such as operations.put.p50Ms; may be given more than once',
       repeated,
     )
+    .addOption(workersOption())
     .option('--csv <file>', 'write all figures to a file, one row per run')
     .option('--json', 'print one JSON document')
     .addHelpText('after', examples)
@@ -66,7 +70,7 @@ async function varyCommand(
 ): Promise<void> {
   const plan = await planOf(name, setting, values, options)
   if (options.csv !== undefined) await checkCsvFile(options.csv)
-  const { runs, signal } = await measureUntilSignal(plan, options.figure ?? [])
+  const { runs, signal } = await measureUntilSignal(plan, options)
   const paths = options.figure ?? usualFigures(runs)
   const expected = expectationOf(plan.flaws)
   // As in a swarm, one run that catches a flaw is enough.
@@ -110,7 +114,7 @@ function rowsOf(
 
 async function measureUntilSignal(
   plan: Plan,
-  paths: readonly string[],
+  { figure: paths = [], workers }: VaryOptions,
 ): Promise<{ readonly runs: readonly VariantRun[]; readonly signal: EndingSignal | undefined }> {
   const interruption = new AbortController()
   let signal: EndingSignal | undefined
@@ -121,10 +125,14 @@ async function measureUntilSignal(
   const runs: VariantRun[] = []
   const bar = progressBar('runs', plan.variants.length)
   try {
-    for await (const one of measure(plan, interruption.signal)) {
-      if (runs.length === 0) checkFigures(paths, one)
-      bar.update(runs.push(one))
-    }
+    await withRunner({ ...plan, workers, signal: interruption.signal }, async (runner) => {
+      for await (const one of measure(plan, runner)) {
+        if (runs.length === 0) checkFigures(paths, one)
+        bar.update(runs.push(one))
+      }
+    })
+  } catch (error) {
+    if (!interruption.signal.aborted) throw error
   } finally {
     bar.stop()
   }
