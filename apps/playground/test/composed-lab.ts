@@ -26,14 +26,16 @@ function service(context: Context): Process {
       work: Promise<Result>,
     ): Promise<Result | undefined> => {
       const began = port.elapsed()
+      const span: RequestSpan = { request, group, name: group, tookMs: 0 }
+      context.mark('span', { ...span, isOpen: true })
       const result = await work.catch(() => undefined)
-      const span: RequestSpan = { request, group, name: group, tookMs: port.elapsed() - began }
-      context.mark('span', span)
+      context.mark('span', { ...span, tookMs: port.elapsed() - began })
       return result
     }
     await timed('zookeeper', tree.create(`/${request}`))
     await timed('raft', store.put(request, 'taken'))
-    const reply = await timed('counter', port.call('counter', { type: 'Count' }, 500))
+    const count = { type: 'Count', name: request }
+    const reply = await timed('counter', port.call('counter', count, 500))
     return reply && 'count' in reply ? reply.count : null
   }
   return {
@@ -59,7 +61,10 @@ function counter(context: Context): Process {
     start() {},
     timeout() {},
     receive(from, message) {
-      const reply = { type: 'Counted', re: (message as Request).id, count: ++count }
+      const { id, name: request } = message as Request
+      const span = { request, group: 'counter', name: 'counter', tookMs: 0, isOpen: true }
+      context.mark(context.incarnation > 1 ? 'recount' : 'span', span)
+      const reply = { type: 'Counted', re: id, count: ++count }
       context.send(from, reply)
     },
     view: () => ({ count }),
@@ -100,7 +105,10 @@ export default composeLab<object, Take, number>({
   views: {
     requestOf: ({ name }) => name,
     requestSpan: ({ kind, name, data }) =>
-      kind === 'mark' && name === 'span' ? (data as RequestSpan) : undefined,
+      kind === 'mark' && (name === 'span' || name === 'recount')
+        ? (data as RequestSpan)
+        : undefined,
+    isHarm: ({ kind, name }) => kind === 'mark' && name === 'recount',
     portrait: (view) => {
       const { count } = view as { readonly count?: number }
       const rows = [{ name: 'count', value: `${count}` }]

@@ -27,7 +27,7 @@ import type { AdjustmentsMessage } from './live-plan-protocol.ts'
 import type { LiveMessage, LiveRequest, Right } from './live-protocol.ts'
 import type { HistoryText, LiveStanding, LiveVerdictRequest } from './live-verdict-protocol.ts'
 import type { ArchivePart, ReplayMissed, ReplayRequest } from './saved-run-protocol.ts'
-import type { RuleVerdict, SystemOutline } from './system.ts'
+import type { Harm, RuleVerdict, SystemOutline } from './system.ts'
 
 export type { OperationCard }
 
@@ -42,7 +42,7 @@ export type { OperationCard }
  * data that it asked for, or else `done` or `refused`. Over a WebSocket each message is one MessagePack frame.
  * Over a message port it is a structured clone.
  */
-export const protocolVersion = 9
+export const protocolVersion = 10
 
 /** A language of the page. */
 export type Language = 'en' | 'zh'
@@ -189,6 +189,7 @@ export type FromSession =
       /** Microseconds. */
       readonly end: number
       readonly marks: Readonly<Record<string, number>>
+      readonly harm?: Harm
       readonly live?: LiveStanding
     }
   | {
@@ -359,6 +360,8 @@ export interface LabCard {
   readonly system: string
   /** What a reader of its figures must know. */
   readonly note?: string
+  /** The moment that its new experiment shows first. */
+  readonly openingMs?: Milliseconds
   readonly flaws: readonly Flaw[]
   /** Roles that faults can target, as in `@leader`. */
   readonly roles: readonly string[]
@@ -422,7 +425,7 @@ export interface Rows {
   readonly glyphs: readonly (readonly [row: number, glyph: Glyph])[]
   /** Sentences for the event list, each with its fact if the lab reports facts. */
   readonly sentences: readonly (readonly [row: number, sentence: string, fact?: Fact])[]
-  /** The parts of requests that end with these rows. */
+  /** The parts of requests that begin, go on or end with these rows. */
   readonly requestSpans?: readonly (RequestSpan & { readonly row: number })[]
 }
 

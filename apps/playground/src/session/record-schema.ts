@@ -183,6 +183,7 @@ function rowsSchema({ listOf, text, name, count, index, time, factSchema, label 
     group: name,
     tookMs: number,
     isFailed: flag,
+    isOpen: flag,
     lesson: optional(name),
   })
   return v.pipe(

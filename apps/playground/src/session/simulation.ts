@@ -18,7 +18,7 @@ import { FaultEvents } from './fault-events.ts'
 import { historyCards } from './history-cards.ts'
 import type { FromSession, LocalizedMessage } from './protocol.ts'
 import { isSameRow, RowsBuilder } from './rows.ts'
-import { systemOf, withNamedRules } from './system.ts'
+import { harmOf, systemOf, withNamedRules } from './system.ts'
 import { operatorsOf, vocabularyOf, type StepDescription, describeStep } from './vocabulary.ts'
 import { SummaryTracker } from './summary-tracker.ts'
 import { errorResponse, localizedMessage } from './localized-message.ts'
@@ -240,6 +240,7 @@ export class Simulation {
       steps: run.steps,
       end: run.end,
       marks: Object.fromEntries(run.marks),
+      ...harmOf(lab, run),
     })
   }
 }

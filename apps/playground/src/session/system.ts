@@ -5,6 +5,7 @@ import {
   type Label,
   labFor,
   type ResolvedScenario,
+  type Run,
 } from '@lockstep/sim'
 import type { OperationCard } from './history-cards.ts'
 
@@ -23,6 +24,26 @@ export type RuleVerdict = Verdict & {
   readonly rule?: string
   /** The operations of a live run's violation. A page holds only the newest of the others. */
   readonly evidence?: readonly OperationCard[]
+}
+
+/** The event that did the harm which a run's verdict reports. */
+export interface Harm {
+  readonly row: number
+  /** The checker that found it. */
+  readonly rule: string
+  /** The request that it belongs to. */
+  readonly request?: string
+}
+
+/** The part of the message `judged` that a violation has, if its lab knows the harmful event. */
+export function harmOf({ views }: Lab, { verdict, trace }: Run): { harm?: Harm } {
+  if (verdict.is !== 'violated' || views.isHarm === undefined) return {}
+  for (const event of trace.events()) {
+    if (!views.isHarm(event, verdict)) continue
+    const span = views.requestSpan?.(event)
+    return { harm: { row: event.row, rule: verdict.by, ...(span && { request: span.request }) } }
+  }
+  return {}
 }
 
 /** The part of the message `opened` that only a composed lab has. */

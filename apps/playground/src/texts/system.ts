@@ -31,6 +31,7 @@ export const system = {
   noRequest: 'Play the run to follow a request through all parts.',
   noSpans: 'No part of it has finished yet.',
   running: 'in progress',
+  unfinished: 'unfinished',
   previous: 'Previous request',
   next: 'Next request',
   slowest: 'Slowest',

@@ -31,6 +31,7 @@ export const systemZh: typeof system = {
   noRequest: '开始播放，就能跟踪一个请求经过的每个环节。',
   noSpans: '还没有环节完成。',
   running: '处理中',
+  unfinished: '未完成',
   previous: '上一个请求',
   next: '下一个请求',
   slowest: '最慢',

@@ -1,4 +1,5 @@
 import type { TimedFault } from '@lockstep/process'
+import { uniqueAnswers } from '@lockstep/sim'
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { ways } from '../../src/areas.ts'
@@ -171,11 +172,47 @@ describe('the picture of a composed lab', () => {
           const reported = whole.run.trace.requestSpans.filter(
             (span) => span.request === card.request && span.row <= row,
           )
-          expect(bars.map(({ group }) => group)).toEqual(reported.map(({ group }) => group))
+          const ended = reported.flatMap(({ group, isOpen }) => (isOpen ? [] : [group]))
+          const begun = [...new Set(reported.map(({ group }) => group))]
+          expect(bars.map(({ group, isOpen }) => [group, isOpen])).toEqual(
+            begun.map((group) => [group, !ended.includes(group)]),
+          )
           expect(bars.every(({ from, to }) => 0 <= from && from <= to && to <= 1)).toBe(true)
         }
       }),
     )
+  })
+
+  test('leaves a part unfinished after a crash, and adds none when a server acts too late', async () => {
+    const library = libraryOf({ labs: [lab], tracedAreas: [] }, ways)
+    const late: readonly TimedFault[] = [
+      { do: 'pause', node: 'counter', at: 0, for: 1_900 },
+      ...['s1', 's2'].map((node) => ({ do: 'crash', node, at: 1_800, for: 50 }) as const),
+    ]
+    const { run, verdicts } = await played({ ...lab.scenario, faults: late }, new Page({ library }))
+    const moment = { row: run.length - 1, at: run.end }
+    const input = { ...setupOf(run, {}, 0, verdicts), moment }
+    const counted = requestsAt(input).map((card) =>
+      (waterfallOf(input, card)?.bars ?? [])
+        .filter(({ group }) => group === 'counter')
+        .map(({ isOpen }) => (isOpen ? 'unfinished' : 'ended'))
+        .join(),
+    )
+    expect(counted[0]).toBe('ended')
+    expect(counted).toContain('unfinished')
+  })
+
+  test('knows the first harmful event, and shows its request and its rule there', () => {
+    const { harm } = whole.page.judged ?? {}
+    const row = whole.run.trace.name.indexOf('recount')
+    const { request } = whole.run.trace.requestSpans.find((span) => span.row === row) ?? {}
+    expect(harm).toEqual({ row, request, rule: uniqueAnswers.name })
+    const input = inputAt(whole.run.eventEnd(row))
+    const standing = (known: typeof harm) =>
+      rulesAt(input, whole.verdicts, undefined, known)[1]?.standing
+    expect([standing(undefined), standing(harm)]).toEqual(['pending', 'violated'])
+    const other = harm && { ...harm, request: requestsAt(input)[0]?.request ?? '' }
+    expect(latestOf(input, requestsAt(input), other)).toBe(requestsAt(input)[0])
   })
 
   test('offers the latest request, and the slowest, with the lessons of its parts', () => {

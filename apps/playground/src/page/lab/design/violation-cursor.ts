@@ -6,14 +6,19 @@ import type { Model } from '../../app/model.ts'
 import { goToViolation } from '../../app/navigation.ts'
 import type { Editor } from '../form/editor.ts'
 
-/** Returns a function that moves the cursor to the violation of the run that has just opened, once that is judged. */
+/** Returns a function that moves the cursor to the harm or else the violation of the run that has just opened, once that is judged. */
 export function createViolationCursor(model: Model): () => void {
   const [isWanted, setWanted] = createSignal(false)
   createEffect(() => {
     const judged = model.recording.judged()
     if (!isWanted() || judged === undefined) return
     setWanted(false)
-    if (judged.verdict.is === 'violated') goToViolation(model)
+    if (judged.harm !== undefined) {
+      // A request that the user has chosen would hide the harmful one.
+      model.select(undefined)
+      model.player.pause()
+      model.player.seekRow(judged.harm.row)
+    } else if (judged.verdict.is === 'violated') goToViolation(model)
   })
   return () => setWanted(true)
 }
@@ -28,6 +33,7 @@ export function createTrialOpener(
     model.player.pause()
     if (!(await editor.edit({ do: 'replace', scenario }, (1000 * scenario.healMs) / 2))) return
     showViolation()
+    view.setPicture(undefined)
     openStage(view)
   }
 }

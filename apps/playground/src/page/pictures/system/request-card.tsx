@@ -66,7 +66,7 @@ export function RequestCard(props: Props): JSX.Element {
 
 function BarRow(props: { bar: Bar; number: number; colour: number }): JSX.Element {
   return (
-    <li classList={{ failed: props.bar.isFailed }}>
+    <li classList={{ failed: props.bar.isFailed, open: props.bar.isOpen }}>
       <span class="span-number">{props.number}</span>
       <span class="span-name">
         <Show when={props.bar.lesson} fallback={props.bar.name}>
@@ -81,6 +81,9 @@ function BarRow(props: { bar: Bar; number: number; colour: number }): JSX.Elemen
         </Show>
         <Show when={props.bar.isFailed}>
           <small> {texts.pictures.failed}</small>
+        </Show>
+        <Show when={props.bar.isOpen}>
+          <small> {systemTexts.unfinished}</small>
         </Show>
       </span>
       <span

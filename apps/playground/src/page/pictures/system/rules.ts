@@ -1,5 +1,5 @@
 import type { Stage } from '../../../session/live-verdict-protocol.ts'
-import type { RuleVerdict } from '../../../session/system.ts'
+import type { Harm, RuleVerdict } from '../../../session/system.ts'
 import { findingsOf } from '../../run/findings.ts'
 import { translateName } from '../../texts.ts'
 import { translateFact } from '../../translate-run.ts'
@@ -14,13 +14,14 @@ export interface Rule {
 }
 
 /**
- * A violation shows from its moment on, and any other verdict at the end of the run. A live cluster has no end,
+ * A violation shows from its moment or its `harm` on, and any other verdict at the end of the run. A live cluster has no end,
  * and shows its last check, which is provisional before the stage `final`. `verdicts` is `undefined` until the run is judged.
  */
 export function rulesAt(
   { run, moment }: PictureInput,
   verdicts: readonly RuleVerdict[] | undefined,
   stage?: Stage,
+  harm?: Harm,
 ): readonly Rule[] {
   const isOver = run.header.world === 'live' || (verdicts && moment.row >= run.length - 1)
   const isProvisional = run.header.world === 'live' && stage !== 'final'
@@ -28,7 +29,8 @@ export function rulesAt(
     const name = translateName('checker', rule)
     const verdict = verdicts?.find((one) => one.rule === rule)
     const [finding] = findingsOf(run, verdict === undefined ? [] : [verdict])
-    const isKnown = finding === undefined ? isOver : finding.row <= moment.row
+    const isHarmed = harm?.rule === rule && harm.row <= moment.row
+    const isKnown = finding === undefined ? isOver : isHarmed || finding.row <= moment.row
     if (verdict !== undefined && isKnown) {
       const text = translateFact(run, verdict)
       return verdict.is === 'holds' && isProvisional

@@ -13,7 +13,7 @@ export { GroupBar } from './group-bar.tsx'
 
 /** A composed lab's architecture, beside its rules and the way of one request. */
 export function System(props: { input: PictureInput; open: (group: string) => void }): JSX.Element {
-  const { model } = useApp()
+  const { model, view } = useApp()
   // The request stays when the user selects a node, for example to crash it.
   const [pinnedId, setPinnedId] = createSignal<number>()
   createEffect(
@@ -31,13 +31,15 @@ export function System(props: { input: PictureInput; open: (group: string) => vo
   })
   const requests = createMemo(() => requestsAt(props.input))
   const pinned = (): OperationCard | undefined => requests().find(({ id }) => id === pinnedId())
+  // A lesson tells the harm in its own time.
+  const harm = () => (view.screen() === 'lab' ? model.recording.judged()?.harm : undefined)
   const waterfall = createMemo(() => {
-    const operation = pinned() ?? latestOf(props.input, requests())
+    const operation = pinned() ?? latestOf(props.input, requests(), harm())
     return operation && waterfallOf(props.input, operation)
   })
   const rules = createMemo(() => {
     const judged = model.recording.judged()
-    return rulesAt(props.input, judged?.verdicts, judged?.live?.stage)
+    return rulesAt(props.input, judged?.verdicts, judged?.live?.stage, harm())
   })
   return (
     <div class="system" data-testid="system">

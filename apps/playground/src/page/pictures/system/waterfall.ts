@@ -1,11 +1,14 @@
 /** One client operation, followed through the parts of a system. */
+import type { NodeId } from '@lockstep/process'
 import type { OperationCard } from '../../../session/protocol.ts'
+import type { Harm } from '../../../session/system.ts'
+import type { Run } from '../../run/run.ts'
 import { speakerOf } from '../../translate-run.ts'
 import { type ShownOperation, shownOperations } from '../participant-info.ts'
 import type { PictureInput } from '../picture-input.ts'
 import { begunOperations, hasEnded } from './parts.ts'
 
-/** A finished part of a request. `from` and `to` are fractions of the waterfall's width. */
+/** A part of a request. `from` and `to` are fractions of the waterfall's width. */
 export interface Bar {
   readonly name: string
   readonly group: string
@@ -14,6 +17,8 @@ export interface Bar {
   readonly from: number
   readonly to: number
   readonly isFailed: boolean
+  /** Whether it has not ended. `took` is then its time so far. */
+  readonly isOpen: boolean
   readonly lesson: string | undefined
 }
 
@@ -23,7 +28,7 @@ export interface Waterfall {
   /** From the request to its response or, before that, to the moment. Microseconds. */
   readonly took: number
   readonly hasEnded: boolean
-  /** In the order in which they ended, so that a part keeps its number. */
+  /** In the order in which they were first reported, so that a part keeps its number. */
   readonly bars: readonly Bar[]
 }
 
@@ -34,12 +39,14 @@ export function requestsAt(input: PictureInput): readonly OperationCard[] {
   return isTraced ? begun.filter(({ request }) => request !== undefined) : begun
 }
 
-/** The request of which a part has finished last, or else the one that began last. */
+/** The request of the newest report, or else the one that began last. Of one event's reports, the harmful one counts. */
 export function latestOf(
   { run, moment }: PictureInput,
   requests: readonly OperationCard[],
+  harm?: Harm,
 ): OperationCard | undefined {
-  const name = run.trace.requestSpans.findLast(({ row }) => row <= moment.row)?.request
+  const harmful = harm && run.eventEnd(harm.row) === moment.row ? harm.request : undefined
+  const name = harmful ?? run.trace.requestSpans.findLast(({ row }) => row <= moment.row)?.request
   return requests.findLast(({ request }) => request === name) ?? requests.at(-1)
 }
 
@@ -69,27 +76,55 @@ export function waterfallOf(input: PictureInput, card: OperationCard): Waterfall
   // A later operation may have the same name, as a retry does.
   const again = run.operations.find((one) => one.request === request && one.invokedAt > invokedAt)
   const until = again?.invokedAt ?? Number.POSITIVE_INFINITY
-  const spans = run.trace.requestSpans
-    .filter((span) => span.request === request && span.row <= moment.row)
-    .map((span) => ({ ...span, end: run.timeOf(span.row), took: span.tookMs * 1000 }))
-    .filter(({ end }) => invokedAt <= end && end < until)
+  const reports = run.trace.requestSpans.filter(({ request: own, row }) => {
+    if (own !== request || row > moment.row) return false
+    return invokedAt <= run.timeOf(row) && run.timeOf(row) < until
+  })
   const took = timeOf(card, moment.at)
   // A server may go on after its response, or after the client has given up.
-  const length = Math.max(1, took, ...spans.map(({ end }) => end - invokedAt))
+  const length = Math.max(1, took, ...reports.map(({ row }) => run.timeOf(row) - invokedAt))
   const groups = run.header.system?.groups ?? []
-  const bars = spans.map(
-    (span): Bar => ({
-      name: speaker.say(span.name),
-      group: span.group,
-      took: span.took,
-      from: Math.max(0, span.end - span.took - invokedAt) / length,
-      to: (span.end - invokedAt) / length,
-      isFailed: span.isFailed === true,
-      lesson: span.lesson ?? groups.find(({ name }) => name === span.group)?.lesson,
-    }),
-  )
+  const bars = stepsOf(run, reports).map(({ last, beganAt }): Bar => {
+    const isOpen = last.isOpen === true
+    const end = isOpen ? invokedAt + length : run.timeOf(last.row)
+    const own = isOpen ? end - beganAt : last.tookMs * 1000
+    return {
+      name: speaker.say(last.name),
+      group: last.group,
+      took: own,
+      from: Math.max(0, end - own - invokedAt) / length,
+      to: (end - invokedAt) / length,
+      isFailed: last.isFailed === true,
+      isOpen,
+      lesson: last.lesson ?? groups.find(({ name }) => name === last.group)?.lesson,
+    }
+  })
   const client = speaker.name(run.clientOf(card.client))
   return { operation, client, took, hasEnded: hasEnded(card, moment.at), bars }
+}
+
+type Report = Run['trace']['requestSpans'][number]
+
+/** The reports on one part of a request. */
+interface Step {
+  readonly last: Report
+  /** The time of the first report, and who made it. */
+  readonly beganAt: number
+  readonly node: NodeId | undefined
+}
+
+function stepsOf(run: Run, reports: readonly Report[]): readonly Step[] {
+  const steps: Step[] = []
+  for (const report of reports) {
+    const name = JSON.stringify(report.name)
+    const index = steps.findLastIndex(({ last }) => JSON.stringify(last.name) === name)
+    const [before, node] = [steps[index], run.trace.node[report.row]]
+    // A server may act on a step that its caller has given up. Nothing would end a new one.
+    const isLate = report.isOpen === true && before !== undefined && before.node !== node
+    if (before?.last.isOpen === true) steps[index] = { ...before, last: report }
+    else if (!isLate) steps.push({ last: report, beganAt: run.timeOf(report.row), node })
+  }
+  return steps
 }
 
 function timeOf({ invokedAt, endedAt }: OperationCard, at: number): number {
