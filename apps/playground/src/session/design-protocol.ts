@@ -1,5 +1,5 @@
 /** The part of the session protocol that serves a lab with parts. */
-import type { DesignPlan, Scenario, Trial } from '@lockstep/sim'
+import type { DesignPlan, NamedDesign, Scenario, Setting, Trial } from '@lockstep/sim'
 
 export type DesignRequest =
   /** Like `search`, for faults that break the design of a scenario. The response is `found` or `unbroken`. */
@@ -19,6 +19,8 @@ export type DesignRequest =
       readonly scenario: Scenario
       readonly failure: string
     }
+  /** Measures the throughput of a scenario's design, in the same slot. */
+  | { readonly type: 'throughput'; readonly request: number; readonly scenario: Scenario }
 
 export type DesignResponse =
   | {
@@ -32,6 +34,8 @@ export type DesignResponse =
   | { readonly type: 'planned'; readonly request: number; readonly plan: DesignPlan }
   /** It has no trial if the failure has nothing to hit. */
   | { readonly type: 'tried'; readonly request: number; readonly trial?: Trial }
+  /** It has no figure if the lab does not say what to count. */
+  | { readonly type: 'throughput'; readonly request: number; readonly perSecond?: number }
 
 /** What the form of a lab with parts has beside its settings. */
 export interface DesignCard {
@@ -43,10 +47,18 @@ export interface DesignCard {
     /** Whether the scenario has exactly its faults. */
     readonly isChosen: boolean
   }[]
+  /** From naive to sound. */
+  readonly named: readonly Omit<NamedDesign, 'config'>[]
+  /** Also those that have no effect in this design, because the table shows other designs. */
+  readonly parts: readonly Pick<Setting, 'name' | 'label' | 'options'>[]
   /** The parts that the table of designs combines at first. */
   readonly compared: readonly string[]
   /** What the runs of the table start from. */
   readonly short: Scenario
-  /** The source files to show. */
+  /** The kind of answer that the table's latencies describe. */
+  readonly timedAnswer?: string
+  /** The heading of the table's throughput, and the arrivals per second under which it is measured. */
+  readonly throughput?: { readonly label: string; readonly offered: number | undefined }
+  /** The source files that all designs share. */
   readonly code: readonly string[]
 }

@@ -17,6 +17,7 @@ import {
   failureIn,
   faultReport,
   faultsOf,
+  openingScenario,
   partsOf,
   presetOf,
   Sites,
@@ -57,15 +58,28 @@ export function formCard(lab: Lab, scenario: Scenario): FormCard {
 export function shownSettings(lab: Lab, scenario: Scenario): readonly Setting[] {
   const settings = settingsOf(lab, scenario)
   if (!settings.some(({ isHidden }) => isHidden)) return settings
-  const usual = settingsOf(lab, usualScenario(lab, scenario, settings))
+  // A link from the command line starts from the blank experiment, and one from the page from its opening.
+  const starts = [
+    blankScenario(lab),
+    ...(lab.form?.opening || lab.form?.designs ? [openingScenario(lab)] : []),
+  ]
+  const usuals = starts.map((start) =>
+    settingsOf(lab, usualScenario(lab, start, scenario, settings)),
+  )
   return settings.map((setting) => {
-    const { value } = usual.find(({ name }) => name === setting.name) ?? setting
-    return value === setting.value ? setting : { ...setting, isHidden: false }
+    const values = usuals.flatMap((usual) => usual.filter(({ name }) => name === setting.name))
+    const isUsual = values.length === 0 || values.some(({ value }) => value === setting.value)
+    return isUsual ? setting : { ...setting, isHidden: false }
   })
 }
 
-/** The new experiment with a scenario's preset, and with the values of the settings that stand for hidden ones. */
-function usualScenario(lab: Lab, scenario: Scenario, settings: readonly Setting[]): Scenario {
+/** A new experiment with a scenario's preset, and with the values of the settings that stand for hidden ones. */
+function usualScenario(
+  lab: Lab,
+  start: Scenario,
+  scenario: Scenario,
+  settings: readonly Setting[],
+): Scenario {
   const declared = [...(presetOf(lab, scenario)?.settings ?? []), ...(lab.form?.settings ?? [])]
   const standIns = declared.flatMap(({ name, derived, factors }) =>
     (derived ?? factors) ? [name] : [],
@@ -73,22 +87,22 @@ function usualScenario(lab: Lab, scenario: Scenario, settings: readonly Setting[
   const given = settings.filter(
     ({ name, isHidden }) => !isHidden && ['like', ...standIns].includes(name),
   )
-  const blank = blankScenario(lab)
   try {
     return withSettings(
       lab,
-      blank,
+      start,
       Object.fromEntries(given.map(({ name, value }) => [name, value])),
     )
   } catch (error) {
     // These values fit only beside others of the scenario.
-    if (error instanceof ScenarioError) return blank
+    if (error instanceof ScenarioError) return start
     throw error
   }
 }
 
 function designCard(lab: Lab, scenario: Scenario): DesignCard {
   const chosen = failureIn(lab, scenario)
+  const { designs = [], timedAnswer, throughput } = lab.form ?? {}
   return {
     failures: (lab.form?.failures ?? []).map((failure) => ({
       name: failure.name,
@@ -96,6 +110,16 @@ function designCard(lab: Lab, scenario: Scenario): DesignCard {
       applies: faultsOf(lab, scenario, failure) !== undefined,
       isChosen: failure === chosen,
     })),
+    named: designs.map(({ config: _config, ...design }) => design),
+    parts: partsOf(lab).map(({ name, label, choices = {} }) => ({
+      name,
+      label,
+      options: Object.entries(choices).map(([value, text]) => ({ value, label: text })),
+    })),
+    ...(timedAnswer !== undefined && { timedAnswer }),
+    ...(throughput && {
+      throughput: { label: throughput.label, offered: throughput.scenario.load.perSecond },
+    }),
     compared: comparedParts(lab),
     short: shortScenario(lab, withoutFailureSettings(lab, scenario)),
     code: lab.form?.code ?? [],

@@ -124,7 +124,11 @@ const schema = v.variant('type', [
   }),
   v.strictObject({ type: v.literal('stop-measure'), request, slot }),
   v.strictObject({ type: v.literal('search'), request, lab: id, flaw: id }),
-  v.strictObject({ type: v.literal('break'), request, scenario: v.looseObject({}) }),
+  v.strictObject({
+    type: v.picklist(['break', 'throughput']),
+    request,
+    scenario: v.looseObject({}),
+  }),
   v.strictObject({
     type: v.literal('plan'),
     request,

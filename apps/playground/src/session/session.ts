@@ -2,7 +2,6 @@ import { CommandQueue } from '@lockstep/patterns/behavioral/command-queue'
 import { unreachable, type Verdict } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
 import {
-  blankScenario,
   type Lab,
   parseScenario,
   planDesigns,
@@ -10,7 +9,7 @@ import {
   type Scenario,
   type Turn,
 } from '@lockstep/sim'
-import { inLab } from '@lockstep/sim/internal'
+import { inLab, openingScenario } from '@lockstep/sim/internal'
 import type { DesignRequest } from './design-protocol.ts'
 import type { MeasureSlot } from './experiment-protocol.ts'
 import { type Library, wordsOf } from './library.ts'
@@ -90,7 +89,7 @@ export class Session {
         return this.#orRefuse(request, this.#open(request, read), read.lab)
       }
       case 'new':
-        return this.#open(request, await this.#blank(request))
+        return this.#open(request, await this.#new(request))
       case 'trace':
         return this.#trace(request)
       case 'go-live':
@@ -117,6 +116,7 @@ export class Session {
       case 'replay':
       case 'plan':
       case 'trial':
+      case 'throughput':
         return this.#examine(request)
       case 'sweep':
         void this.#orRefuse(request, this.#sweepThrough(request))
@@ -182,7 +182,12 @@ export class Session {
         return this.#beginSearch(request, lab).forReplay({ ...asked, scenario })
       if (asked.type === 'plan')
         return send({ type: 'planned', request, plan: planDesigns(lab, { ...asked, scenario }) })
-      const trial = await this.#beginSweep('designs').trial(lab, scenario, asked.failure)
+      const sweep = this.#beginSweep('designs')
+      if (asked.type === 'throughput') {
+        const perSecond = await sweep.throughput(lab, scenario)
+        return send({ type: 'throughput', request, ...(perSecond !== undefined && { perSecond }) })
+      }
+      const trial = await sweep.trial(lab, scenario, asked.failure)
       send({ type: 'tried', request, ...(trial && { trial }) })
     }
     void this.#orRefuse(asked, respond(), lab)
@@ -222,9 +227,9 @@ export class Session {
     return sweep
   }
 
-  async #blank({ lab: name, like }: ToSession & { readonly type: 'new' }): Promise<LabScenario> {
+  async #new({ lab: name, like }: ToSession & { readonly type: 'new' }): Promise<LabScenario> {
     const lab = await this.#labNamed(name)
-    if (like === undefined) return { lab, scenario: blankScenario(lab) }
+    if (like === undefined) return { lab, scenario: openingScenario(lab) }
     const other = await this.#read(like)
     return this.#read(inLab(other.lab, other.scenario, lab))
   }

@@ -11,7 +11,7 @@ import {
   type Trial,
   type Turn,
 } from '@lockstep/sim'
-import { runTrial } from '@lockstep/sim/internal'
+import { measureThroughput, runTrial } from '@lockstep/sim/internal'
 import { shownSettings } from './experiment-cards.ts'
 import type { Measurement } from './experiment-protocol.ts'
 import { rowsMax, tooLong } from './simulation.ts'
@@ -56,6 +56,12 @@ export class Sweep {
   async trial(lab: Lab, scenario: Scenario, failure: string): Promise<Trial | undefined> {
     await this.#yield()
     return runTrial(lab, scenario, failure, { rowsMax, turn: () => this.#yield() })
+  }
+
+  /** Rejects with a `Refusal` if it was stopped. */
+  async throughput(lab: Lab, scenario: Scenario): Promise<number | undefined> {
+    await this.#yield()
+    return measureThroughput(lab, scenario, { rowsMax, turn: () => this.#yield() })
   }
 
   async #yield(): Promise<void> {

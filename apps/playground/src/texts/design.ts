@@ -3,6 +3,13 @@ const runs = (n: number): string => `${count.format(n)} ${n === 1 ? 'run' : 'run
 
 /** The UI strings of a lab with parts. They are downloaded with the form. */
 export const design = {
+  named: {
+    path: (n: number) => `${count.format(n)} designs, from naive to sound`,
+    previous: 'Previous design',
+    next: 'Next design',
+    own: 'No named design has exactly these parts.',
+  },
+
   failures: 'What goes wrong',
   ownFaults: 'Faults of its own',
   nothingToHit: (failures: readonly string[]) =>
@@ -31,16 +38,32 @@ export const design = {
 
   table: {
     title: 'All designs',
+    mode: 'Rows of the table',
+    named: 'Named designs',
+    combined: 'Combinations of parts',
     parts: 'Combine',
     seeds: 'Seeds',
     again: 'Run again',
+    update: 'Update',
     fixed: (choices: readonly string[]) => `In every row: ${choices.join('; ')}.`,
     choice: (part: string, choice: string) => `${part}: ${choice}`,
     outdated: 'These runs are of the settings before your last change.',
     tooMany: (n: number, most: number) =>
       `These parts make ${count.format(n)} designs, and the page compares ${most} at most. Combine fewer parts, or use “lockstep designs”.`,
-    caption:
-      'A cell stands for short runs with your settings, and opens the one that decides it. Runs that hold are evidence, and no proof. Latency is without a fault. Availability is the share of requests that were answered and not rejected, under the worst failure.',
+    caption: {
+      whole: (sentences: readonly string[]) => sentences.join(' '),
+      cells:
+        'A cell stands for short runs with your settings, and opens the one that decides it. Runs that hold are evidence, and no proof.',
+      latency: 'Latency is without a fault.',
+      timedLatency: (answer: string) =>
+        `Latency is that of the answer “${answer}”, without a fault.`,
+      availability:
+        'Availability is the share of requests that were answered and not rejected, under the worst failure apart from random faults.',
+      throughput: (label: string) =>
+        `“${label}” is from one more run, under heavy load and without a fault.`,
+      offered: (n: number) =>
+        `It cannot exceed the ${count.format(n)} requests that arrive each second.`,
+    },
     rows: { safe: 'Safe', unsafe: 'Unsafe', undecided: 'Undecided', waiting: 'Running…' },
     incomplete: 'Incomplete',
     holds: (n: number) => `holds in ${runs(n)}`,
@@ -54,7 +77,11 @@ export const design = {
     adopted: 'In use',
   },
 
-  files: 'Source files',
+  code: {
+    files: 'Source files',
+    run: 'This command runs it on real servers:',
+    noJava: 'This design has no Java method. These are the files that the simulator runs.',
+  },
 }
 
 export type DesignTexts = typeof design

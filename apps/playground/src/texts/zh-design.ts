@@ -4,6 +4,13 @@ const count = new Intl.NumberFormat('zh')
 
 /** The Chinese UI strings of a lab with parts. */
 export const design: DesignTexts = {
+  named: {
+    path: (n) => `${count.format(n)} 种方案，从朴素到可靠`,
+    previous: '上一种方案',
+    next: '下一种方案',
+    own: '这组部件与所有常见方案都不同。',
+  },
+
   failures: '发生什么故障',
   ownFaults: '自定义的故障',
   nothingToHit: (failures) => `在这个方案中没有作用对象：${failures.join('、')}。`,
@@ -28,16 +35,28 @@ export const design: DesignTexts = {
 
   table: {
     title: '全部方案',
+    mode: '表格的行',
+    named: '常见方案',
+    combined: '部件组合',
     parts: '参与组合',
     seeds: '种子数',
     again: '重新运行',
+    update: '更新',
     fixed: (choices) => `各行相同的部件：${choices.join('；')}。`,
     choice: (part, choice) => `${part}：${choice}`,
     outdated: '这些运行使用的是上次修改之前的参数。',
     tooMany: (n, most) =>
       `这些部件共有 ${count.format(n)} 种方案，而页面最多对比 ${most} 种。请减少参与组合的部件，或者使用 lockstep designs。`,
-    caption:
-      '每一格是按当前参数进行的几次简短运行，点击可打开决定结论的那一次。通过检查只是证据，不是证明。延迟在无故障时测得；可用性是最坏的故障下得到应答且未被拒绝的请求比例。',
+    caption: {
+      whole: (sentences) => sentences.join(''),
+      cells:
+        '每一格是按当前参数进行的几次简短运行，点击可打开决定结论的那一次。通过检查只是证据，不是证明。',
+      latency: '延迟在无故障时测得。',
+      timedLatency: (answer) => `延迟在无故障时测得，只统计答复为“${answer}”的请求。`,
+      availability: '可用性是最坏的故障（不含随机故障）下得到应答且未被拒绝的请求比例。',
+      throughput: (label) => `“${label}”来自另一次无故障的高负载运行。`,
+      offered: (n) => `那次运行每秒到达 ${count.format(n)} 个请求，这也是该指标的上限。`,
+    },
     rows: { safe: '安全', unsafe: '不安全', undecided: '无法判定', waiting: '运行中…' },
     incomplete: '未完成',
     holds: (n) => `${count.format(n)} 次均通过`,
@@ -51,5 +70,9 @@ export const design: DesignTexts = {
     adopted: '当前',
   },
 
-  files: '源文件',
+  code: {
+    files: '源文件',
+    run: '用这条命令可以在真实的服务器上运行它：',
+    noJava: '这个方案没有对应的 Java 方法。这里显示的是模拟器运行的源文件。',
+  },
 }

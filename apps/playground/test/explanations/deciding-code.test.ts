@@ -46,6 +46,18 @@ describe('a reference', () => {
     expect(() => linesAt(wrong)).toThrow(wrong.split('#')[0])
   })
 
+  test('to a Java file has the colours of a listing, also in a text block', () => {
+    const java = ['/** If. */', 'String lua = """', '  if // Not', '  """; @Bean int n; // """']
+    writeFileSync(join(folder, 'A.java'), java.join('\n'))
+    const lines = new DecidingCode(folder).whole('A.java').parts.flat()
+    expect(lines.map(({ tokens }) => tokens.map(([, , kind]) => kind).join())).toEqual([
+      'comment',
+      'type,string',
+      'string',
+      'string,constant,keyword,comment',
+    ])
+  })
+
   test('has colours', () => {
     const coloured = linesAt('a.ts#limit').flatMap(({ text, tokens }) =>
       tokens.map(([from, to, kind]) => `${kind} ${text.slice(from, to)}`),

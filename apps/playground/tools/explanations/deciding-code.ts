@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { SourceExcerpt } from '@lockstep/patterns/lab'
+import { javaLines } from './java-text.ts'
 import { ModuleText } from './module-text.ts'
 
 /** The code references of a simulated experiment. */
@@ -40,14 +41,18 @@ export class DecidingCode {
     return { path, parts: [module.linesOf(span)] }
   }
 
-  /** A whole file. */
+  /** A whole file, in TypeScript or Java. */
   whole(path: string): SourceExcerpt {
-    return { path, parts: [this.#moduleAt(path).allLines()] }
+    const isJava = path.endsWith('.java')
+    return { path, parts: [isJava ? javaLines(this.#read(path)) : this.#moduleAt(path).allLines()] }
+  }
+
+  #read(path: string): string {
+    return readFileSync(join(this.#root, path), 'utf8')
   }
 
   #moduleAt(path: string): ModuleText {
-    const module =
-      this.#modules.get(path) ?? new ModuleText(path, readFileSync(join(this.#root, path), 'utf8'))
+    const module = this.#modules.get(path) ?? new ModuleText(path, this.#read(path))
     this.#modules.set(path, module)
     return module
   }

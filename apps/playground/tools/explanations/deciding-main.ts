@@ -14,8 +14,9 @@ const experiments = labs.flatMap((lab) => lab.experiments)
 for (const experiment of experiments)
   writeFileSync(join(resolve(folder), `${experiment.id}.json`), JSON.stringify(code.of(experiment)))
 for (const { name, form } of labs) {
-  const files = form?.code?.map((path) => [path, code.whole(path)])
-  if (files === undefined) continue
+  const paths = [form, ...(form?.designs ?? [])].flatMap((one) => one?.code ?? [])
+  const files = paths.map((path) => [path, code.whole(path)])
+  if (files.length === 0) continue
   writeFileSync(
     join(resolve(folder), `lab.${name}.json`),
     JSON.stringify(Object.fromEntries(files)),

@@ -44,8 +44,8 @@ const edits: ReadonlySet<Request['type']> = new Set([
   'redo',
 ])
 
-/** A new experiment opens in the middle of its load, where the picture has something to show. Microseconds. */
-const newExperimentAt = 6_000_000
+/** Unless its lab knows a better moment, a new experiment opens in the middle of its load. */
+const usualOpeningMs = 6_000
 
 /** The page's shared state: the session, the run, the cursor and the selection. */
 export class Model {
@@ -194,7 +194,9 @@ export class Model {
   openNew(lab: string, like?: Scenario): Promise<boolean> {
     this.player.pause()
     this.select(undefined)
-    const at = like === undefined ? newExperimentAt : this.player.moment.at
+    const { openingMs = usualOpeningMs } =
+      this.catalogue()?.labs.find(({ name }) => name === lab) ?? {}
+    const at = like === undefined ? 1000 * openingMs : this.player.moment.at
     return this.#openAs(undefined, { type: 'new', lab, ...(like && { like }) }, at)
   }
 

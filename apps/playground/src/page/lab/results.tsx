@@ -4,7 +4,7 @@ import { focusIds } from '../app/focus.ts'
 import { createSetting } from '../browser-storage/settings.ts'
 import { ComparedStages } from './compare/compared-stages.tsx'
 import type { Comparison } from './compare/comparison.ts'
-import { DesignCode } from './design/code.tsx'
+import { codeOf, DesignCode } from './design/code.tsx'
 import { Summary } from './figures/summary.tsx'
 import type { Editor } from './form/editor.ts'
 import { words } from './form/words.ts'
@@ -82,7 +82,7 @@ export function Results(props: { editor: Editor; comparison: Comparison }): JSX.
 /** The pictures of the run, and what just happened. */
 function Stage(props: { editor: Editor }): JSX.Element {
   const { model } = useApp()
-  const hasCode = createMemo(() => (props.editor.form()?.design?.code.length ?? 0) > 0)
+  const hasCode = createMemo(() => codeOf(props.editor).length > 0)
   const Code = (): JSX.Element => <DesignCode editor={props.editor} />
   return (
     <div class="lab-stage">

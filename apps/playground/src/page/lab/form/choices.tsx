@@ -1,17 +1,18 @@
 import { unreachable } from '@lockstep/process'
 import type { Adjustment, Setting } from '@lockstep/sim'
 import { faultReport } from '@lockstep/sim/internal'
-import { For, Index, type JSX, Show } from 'solid-js'
+import { For, type JSX, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
 import type { Editor } from './editor.ts'
 import { ChoiceField } from './fields.tsx'
+import { NamedDesignChoice } from './named-design.tsx'
 import { optionLabel } from './words.ts'
 import type { Run } from '../../run/run.ts'
 import { speakerOf } from '../../translate-run.ts'
 import { choiceLabel, designWords, failureLabel, partLabel, reasonText } from './design-words.ts'
 
-/** A choice for each part of the design, one for what goes wrong, and what the last change brought with it. */
-export function Choices(props: { editor: Editor }): JSX.Element {
+/** The named design, a choice for each part, one for what goes wrong, and what the last change brought with it. */
+export function Choices(props: { editor: Editor; children: JSX.Element }): JSX.Element {
   const { model } = useApp()
   const { editor } = props
   const notes = (): readonly string[] => {
@@ -19,16 +20,28 @@ export function Choices(props: { editor: Editor }): JSX.Element {
     if (run === undefined) return []
     return (run.header.editing?.adjustments ?? []).map((one) => noteOn(one, editor, run))
   }
+  const parts = () => editor.form()?.settings.filter(({ isPart }) => isPart) ?? []
+  // Parts come and go, and the one that has the focus must keep its field.
   return (
     <div class="design-choices">
-      <Index each={editor.form()?.settings.filter(({ isPart }) => isPart)}>
-        {(part) => <Part editor={editor} part={part()} />}
-      </Index>
-      <Show when={editor.form()?.design?.failures.length}>
-        <Failures editor={editor} />
+      <Show when={editor.form()?.design?.named.length}>
+        <NamedDesignChoice editor={editor} />
       </Show>
-      <div class="adjustments" role="status" data-testid="adjustments">
-        <For each={notes()}>{(note) => <p>{note}</p>}</For>
+      <For each={parts().map(({ name }) => name)}>
+        {(name) => (
+          <Show when={editor.setting(name)}>
+            {(part) => <Part editor={editor} part={part()} />}
+          </Show>
+        )}
+      </For>
+      <div class="design-actions">
+        <div class="adjustments" role="status" data-testid="adjustments">
+          <For each={notes()}>{(note) => <p>{note}</p>}</For>
+        </div>
+        <Show when={editor.form()?.design?.failures.length}>
+          <Failures editor={editor} />
+        </Show>
+        {props.children}
       </div>
     </div>
   )

@@ -1,6 +1,7 @@
 /** The texts of a lab with parts. */
 import type { Fact } from '@lockstep/process'
 import { type SettingValue, Speaker } from '@lockstep/sim'
+import type { DesignCard } from '../../../session/design-protocol.ts'
 import { type DesignTexts, design as en } from '../../../texts/design.ts'
 import { design as zh } from '../../../texts/zh-design.ts'
 import type { Editor } from './editor.ts'
@@ -16,12 +17,17 @@ export function failureLabel(editor: Editor, name: string): string {
 }
 
 export function partLabel(editor: Editor, name: string): string {
-  return translate(editor.setting(name)?.label ?? name, `setting.${name}`)
+  return translate(partNamed(editor, name)?.label ?? name, `setting.${name}`)
 }
 
 export function choiceLabel(editor: Editor, name: string, value: SettingValue): string {
-  const setting = editor.setting(name)
-  return setting === undefined ? String(value) : optionLabel(setting, value)
+  const part = partNamed(editor, name)
+  return part === undefined ? String(value) : optionLabel(part, value)
+}
+
+/** A part that has no effect in the current design is not among the settings. */
+function partNamed(editor: Editor, name: string): DesignCard['parts'][number] | undefined {
+  return editor.setting(name) ?? editor.form()?.design?.parts.find((one) => one.name === name)
 }
 
 /** The reason of a conflict. A lab may translate it among its sentences or its translations. */

@@ -1,4 +1,5 @@
 import type { Section, Setting } from '@lockstep/sim'
+import { designSetting } from '@lockstep/sim/internal'
 import type { Editor } from './editor.ts'
 import { labelOf, valueText, words } from './words.ts'
 
@@ -8,7 +9,11 @@ export type FormSection = keyof typeof words.sections
 export function settingsIn(editor: Editor, wanted: Section): readonly Setting[] {
   return (editor.form()?.settings ?? []).filter(
     ({ name, section, isPart, isHidden }) =>
-      section === wanted && isPart !== true && isHidden !== true && name !== 'like',
+      section === wanted &&
+      isPart !== true &&
+      isHidden !== true &&
+      name !== 'like' &&
+      !(name === designSetting && editor.form()?.design?.named.length),
   )
 }
 

@@ -36,8 +36,7 @@ export function Form(props: { editor: Editor; children: JSX.Element }): JSX.Elem
           <Problem editor={editor} />
           <PresetChoice editor={editor} />
           <Show when={shown === 'design'}>
-            <Choices editor={editor} />
-            {props.children}
+            <Choices editor={editor}>{props.children}</Choices>
           </Show>
           <Show when={has('servers')} children={<Part section="servers" />} />
           <Part section="faults" children={<FaultList editor={editor} />} />

@@ -1,5 +1,6 @@
 /** The texts and number formats of experiments. */
 import type { Scenario, Setting, SettingValue } from '@lockstep/sim'
+import { designSetting } from '@lockstep/sim/internal'
 import type { LabCard } from '../../../session/protocol.ts'
 import { labTexts as en, type LabTexts } from '../../../texts/lab.ts'
 import { labTexts as zh } from '../../../texts/zh-lab.ts'
@@ -40,8 +41,12 @@ export function noteOf({ name, note = '' }: LabCard): string {
 }
 
 /** The label of one value of a setting. */
-export function optionLabel({ name, options }: Setting, value: SettingValue): string {
-  const label = options?.find((one) => one.value === value)?.label ?? String(value)
+export function optionLabel(
+  { name, options }: Pick<Setting, 'name' | 'options'>,
+  value: SettingValue,
+): string {
+  if (name === designSetting && value === null) return words.ownDesign
+  const label = options?.find((one) => String(one.value) === String(value))?.label ?? String(value)
   const own = `choice.${name}.${value}`
   return translate(label, own in translations() ? own : `choice.${value}`)
 }
@@ -71,7 +76,8 @@ export function scaled(value: number, factor: number): number {
 }
 
 export function valueText(setting: Setting, value: SettingValue): string {
-  if (setting.isPart === true || setting.name === 'like') return optionLabel(setting, value)
+  if (setting.isPart === true || ['like', designSetting].includes(setting.name))
+    return optionLabel(setting, value)
   if (typeof value !== 'number') return value === null ? words.unset : String(value)
   const { symbol, factor } = unitOf(setting)
   return `${scaled(value, factor)} ${symbol}`.trim()

@@ -1,0 +1,76 @@
+import { designSetting } from '@lockstep/sim/internal'
+import { createMemo, type JSX } from 'solid-js'
+import type { DesignCard } from '../../../session/design-protocol.ts'
+import { IconButton } from '../../parts/icon-button.tsx'
+import { ChevronLeft, ChevronRight } from '../../parts/icons.tsx'
+import { translate } from '../../texts.ts'
+import { choiceLabel, designWords, partLabel } from './design-words.ts'
+import type { Editor } from './editor.ts'
+import { ChoiceField } from './fields.tsx'
+
+/** The named design that has exactly the chosen parts. */
+export function chosenDesign(editor: Editor): DesignCard['named'][number] | undefined {
+  const chosen = editor.setting(designSetting)?.value
+  return editor.form()?.design?.named.find(({ name }) => name === chosen)
+}
+
+/** The path of named designs from naive to sound: a numbered list, a step each way, and what the chosen one does. */
+export function NamedDesignChoice(props: { editor: Editor }): JSX.Element {
+  const { editor } = props
+  const names = () => editor.form()?.design?.named.map(({ name }) => name) ?? []
+  const chosen = () => chosenDesign(editor)
+  /** After a change of a part, the steps go on from the design that the user started from. */
+  const place = createMemo((before: number) => {
+    const index = names().indexOf(chosen()?.name ?? '')
+    return index < 0 ? before : index
+  }, -1)
+  const choose = (name: string): Promise<boolean> =>
+    editor.edit({ do: 'set', values: { [designSetting]: name } })
+  const step = async (by: number): Promise<void> => {
+    await editor.settled()
+    const name = names()[place() + by]
+    if (name !== undefined) await choose(name)
+  }
+  const titleOf = (name: string, index: number): readonly [string, string] => [
+    name,
+    `${index + 1}. ${choiceLabel(editor, designSetting, name)}`,
+  ]
+  const note = (): string => {
+    const design = chosen()
+    return design ? translate(design.note, `design.${design.name}`) : designWords.named.own
+  }
+  return (
+    <div class="named-design" data-choice={designSetting}>
+      <div class="row tight">
+        <p class="meta">{designWords.named.path(names().length)}</p>
+        <IconButton
+          label={designWords.named.previous}
+          disabled={place() <= 0}
+          onClick={() => void step(-1)}
+        >
+          <ChevronLeft size={16} />
+        </IconButton>
+        <IconButton
+          label={designWords.named.next}
+          disabled={place() >= names().length - 1}
+          onClick={() => void step(1)}
+        >
+          <ChevronRight size={16} />
+        </IconButton>
+      </div>
+      <ChoiceField
+        label={partLabel(editor, designSetting)}
+        value={chosen()?.name ?? ''}
+        choices={[
+          ...(chosen() ? [] : [['', choiceLabel(editor, designSetting, null)] as const]),
+          ...names().map(titleOf),
+        ]}
+        disabled={['']}
+        commit={choose}
+      />
+      <p aria-live="polite" data-testid="design-note">
+        {note()}
+      </p>
+    </div>
+  )
+}
