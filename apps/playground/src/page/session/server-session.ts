@@ -1,5 +1,6 @@
 import type { FromSession, LocalizedMessage, ToSession } from '../../session/protocol.ts'
 import { openRequests, runMessages, runRequests } from './kinds.ts'
+import { servesOwnLab } from './own-lab.ts'
 import { openSocket, tooLarge } from './socket.ts'
 import type { Listener, Transport } from './transport.ts'
 import { connectWorker } from './worker-port.ts'
@@ -100,8 +101,7 @@ export class ServerSession implements Transport {
     const why = this.#standing === 'connecting' ? await whyRefused(true) : undefined
     if (why === undefined || this.#standing === 'closed') return this.#fail()
     this.#standing = 'refused'
-    // A server with a lab of the user's own has no stored lessons.
-    const hasOwnLab = !('lessons' in document.documentElement.dataset)
+    const hasOwnLab = servesOwnLab()
     const { text, zh } = hasOwnLab ? builtInOnly : runsHere
     this.#listener.message({
       type: 'refused',

@@ -11,6 +11,8 @@ import * as v from 'valibot'
 import type { LocalizedMessage } from '../../../session/protocol.ts'
 import type { Model } from '../../app/model.ts'
 import { localizedError, RefusedError } from '../../session/session.ts'
+import type { Side } from '../compare/sides.ts'
+import { openRunner, type Runner } from '../runner.ts'
 
 /** What to vary. A link carries it as JSON. */
 export interface Plan {
@@ -52,15 +54,10 @@ export interface Study {
   readonly state: 'running' | 'cancelled' | 'complete'
 }
 
-/** Runs the variants of a plan one after the other, beside the current run. */
+/** Runs the variants of a plan beside the current run. */
 export interface Variation {
   readonly study: Accessor<Study | undefined>
-  run(
-    plan: Plan,
-    setting: Setting,
-    sides: readonly Pick<Series, 'title' | 'scenario' | 'settings'>[],
-    isCompared: boolean,
-  ): Promise<void>
+  run(plan: Plan, setting: Setting, sides: readonly Side[], isCompared: boolean): Promise<void>
   cancel(): void
   /** Follows a swap of A and B. */
   swap(): void
@@ -68,47 +65,44 @@ export interface Variation {
 
 export function createVariation(model: Model): Variation {
   const [study, setStudy] = createSignal<Study>()
-  let generation = 0
+  let runner: Runner | undefined
+  const stop = (): void => {
+    runner?.close()
+    runner = undefined
+  }
   const cancel = (): void => {
     if (study()?.state !== 'running') return
-    generation++
+    stop()
     setStudy((now) => now && { ...now, state: 'cancelled' })
-    // Without a connection there is nothing left to stop.
-    model.request({ type: 'stop-measure', slot: 'vary' }).catch(() => {})
   }
   onCleanup(cancel)
   const run: Variation['run'] = async (plan, setting, sides, isCompared) => {
-    const own = ++generation
+    stop()
+    const own = openRunner(model, 'vary')
+    runner = own
     const variants = variantsOf(plan.values, plan.firstSeed, plan.seeds)
-    const all = variants.length * sides.length
-    let series: readonly Series[] = sides.map((side) => ({
-      ...side,
-      runs: [],
-      refusals: new Map(),
-    }))
-    let done = 0
+    const waiting = variants.flatMap((variant) => sides.map((side) => ({ side, variant })))
+    const all = waiting.length
+    // Each outcome has its place, so the result does not depend on which worker is faster.
+    const outcomes = Array.from<Outcome | undefined>({ length: all })
     const show = (): void => {
-      setStudy({
-        plan,
-        setting,
-        series,
-        isCompared,
-        done,
-        all,
-        state: done < all ? 'running' : 'complete',
-      })
+      const ended = outcomes.filter((one) => one !== undefined)
+      const series = sides.map((side) => seriesOf(side, ended))
+      const state = ended.length < all ? 'running' : 'complete'
+      setStudy({ plan, setting, series, isCompared, done: ended.length, all, state })
     }
-    show()
-    for (const variant of variants) {
-      for (const [index, side] of series.entries()) {
-        const next = await withVariant(model, side, plan.setting, variant)
-        if (own !== generation) return
-        if (next === undefined) return cancel()
-        series = series.with(index, next)
-        done++
+    const queue = waiting.entries()
+    const work = async (): Promise<void> => {
+      for (const [index, { side, variant }] of queue) {
+        outcomes[index] = await outcomeOf(own, side, plan.setting, variant)
+        if (own !== runner) return
+        if (outcomes[index] === undefined) return cancel()
         show()
       }
     }
+    show()
+    await Promise.all(Array.from({ length: own.concurrency }, work))
+    if (own === runner) stop()
   }
   const swap = (): void => {
     cancel()
@@ -123,18 +117,35 @@ export function createVariation(model: Model): Variation {
   return { study, run, cancel, swap }
 }
 
-/** The series with one more run or refusal; `undefined` if the connection was lost. */
-async function withVariant(
-  model: Model,
-  series: Series,
+/** A variant's run on one side, or why it could not run. */
+interface Outcome {
+  readonly side: Side
+  readonly value: SettingValue
+  readonly run?: LinkedRun
+  readonly refusal?: LocalizedMessage
+}
+
+function seriesOf(side: Side, outcomes: readonly Outcome[]): Series {
+  const own = outcomes.filter((one) => one.side === side)
+  return {
+    ...side,
+    runs: own.flatMap(({ run }) => run ?? []),
+    refusals: new Map(own.flatMap(({ value, refusal }) => (refusal ? [[value, refusal]] : []))),
+  }
+}
+
+/** `undefined` if the connection was lost. */
+async function outcomeOf(
+  runner: Runner,
+  side: Side,
   setting: string,
   { value, seed }: Variant,
-): Promise<Series | undefined> {
-  const { scenario, runs, refusals } = series
+): Promise<Outcome | undefined> {
+  const { scenario } = side
   try {
     const values = { seed, [setting]: value }
-    const response = await model.request({ type: 'measure', slot: 'vary', scenario, values })
-    if (response.type !== 'measured') return series
+    const response = await runner.request({ type: 'measure', slot: 'vary', scenario, values })
+    if (response.type !== 'measured') return { side, value }
     const run = {
       value,
       seed: values.seed,
@@ -142,10 +153,10 @@ async function withVariant(
       verdict: response.verdict.is,
       metrics: metricsOf(response.figures),
     }
-    return { ...series, runs: [...runs, run] }
+    return { side, value, run }
   } catch (error) {
     if (error instanceof RefusedError && error.code === 'not-connected') return undefined
-    return { ...series, refusals: new Map(refusals).set(value, localizedError(error)) }
+    return { side, value, refusal: localizedError(error) }
   }
 }
 
