@@ -1,30 +1,28 @@
-import type { DesignPlan, DesignRow, Scenario } from '@lockstep/sim'
-import { designLimits, fillTable } from '@lockstep/sim/internal'
+import { assert } from '@lockstep/process'
+import type { Design, DesignPlan, Scenario } from '@lockstep/sim'
+import { designLimits, designSetting } from '@lockstep/sim/internal'
 import { type Accessor, createSignal, onCleanup } from 'solid-js'
+import type { DesignCard } from '../../../session/design-protocol.ts'
 import type { LocalizedMessage } from '../../../session/protocol.ts'
 import { canonical } from '../../app/canonical.ts'
 import type { Model } from '../../app/model.ts'
-import type { Editor } from '../form/editor.ts'
 import { localizedError } from '../../session/session.ts'
+import type { Editor } from '../form/editor.ts'
+import { openRunner } from '../runner.ts'
+import { fill, type FilledTable, loadShipped } from './fill.ts'
 
 /** The most rows that the page fills. They take some minutes. */
 export const designsMax = 200
 
-/** A table of designs, as far as it is filled. */
-export interface FilledTable {
-  readonly plan: DesignPlan
-  readonly rows: readonly DesignRow[]
-  readonly done: number
-  readonly all: number
-}
-
 /** What the user has asked the table to compare. */
 interface SurveyOptions {
+  /** Whether the rows are the lab's named designs, or else the combinations of `parts`. */
+  readonly isNamed: boolean
   readonly parts: readonly string[]
   readonly seeds: number
 }
 
-/** Fills the table of designs beside the current run, with one request for each run. */
+/** Fills the table of designs beside the current run. */
 export interface Survey {
   readonly options: Accessor<SurveyOptions>
   /** It has no rows if its plan has more than `designsMax`. */
@@ -33,7 +31,10 @@ export interface Survey {
   readonly problem: Accessor<LocalizedMessage | undefined>
   /** Whether a setting that the table does not compare has changed since. */
   readonly isOutdated: Accessor<boolean>
+  /** Makes only the runs that were not made before. */
   run(change?: Partial<SurveyOptions>): Promise<void>
+  /** Makes all runs. */
+  runAgain(): Promise<void>
   cancel(): void
 }
 
@@ -44,6 +45,7 @@ export function createSurvey(model: Model, editor: Editor): Survey {
   const [state, setState] = createSignal<ReturnType<Survey['state']>>('idle')
   const [problem, setProblem] = createSignal<LocalizedMessage>()
   const options = (): SurveyOptions => ({
+    isNamed: (design()?.named.length ?? 0) > 0,
     parts: design()?.compared ?? [],
     seeds: designLimits.usualSeeds,
     ...changed(),
@@ -53,61 +55,66 @@ export function createSurvey(model: Model, editor: Editor): Survey {
     if (state() !== 'running') return
     current.abort()
     setState('cancelled')
-    // Without a connection there is nothing left to stop.
-    model.request({ type: 'stop-measure', slot: 'designs' }).catch(() => {})
   }
   onCleanup(cancel)
-  const run: Survey['run'] = async (change) => {
+  const start = async (isFresh: boolean): Promise<void> => {
     cancel()
-    setChanged((before) => ({ ...before, ...change }))
-    const scenario = design()?.short
-    if (scenario === undefined) return
-    current = new AbortController()
-    const { signal } = current
+    const card = design()
+    if (card === undefined) return
+    const own = new AbortController()
+    const { signal } = own
+    const runner = openRunner(model, 'designs')
+    signal.addEventListener('abort', () => runner.close())
+    current = own
     setProblem(undefined)
     setState('running')
     try {
-      await fill(model, { scenario, ...options() }, signal, setTable)
+      const [plan] = await Promise.all([
+        planOf(model, card, options()),
+        loadShipped(card.short.lab),
+      ])
+      signal.throwIfAborted()
+      if (plan.designs.length > designsMax) setTable({ plan, rows: [], done: 0, all: 0 })
+      else await fill(plan, { runner, isFresh, signal, show: setTable })
       setState('complete')
     } catch (error) {
       if (signal.aborted) return
       setProblem(localizedError(error))
       setState('cancelled')
+    } finally {
+      own.abort()
     }
   }
-  const isOutdated = (): boolean => {
-    const [plan, short] = [table()?.plan, design()?.short]
-    if (plan === undefined || short === undefined) return false
-    return basisOf(plan.scenario, plan.parts) !== basisOf(short, plan.parts)
+  const run: Survey['run'] = (change) => {
+    setChanged((before) => ({ ...before, ...change }))
+    return start(false)
   }
-  return { options, table, state, problem, isOutdated, run, cancel }
+  const isOutdated = (): boolean => {
+    const [plan, card] = [table()?.plan, design()]
+    if (plan === undefined || card === undefined) return false
+    if (canonical(plan.scenario) !== canonical(withoutParts(card, card.short))) return true
+    return plan.names === undefined && !plan.designs.some((one) => isInUse(editor, one))
+  }
+  return { options, table, state, problem, isOutdated, run, runAgain: () => start(true), cancel }
 }
 
-/** Rejects once `signal` is aborted, and shows nothing after that. */
-async function fill(
-  model: Model,
-  asked: SurveyOptions & { readonly scenario: Scenario },
-  signal: AbortSignal,
-  show: (table: FilledTable) => void,
-): Promise<void> {
-  const response = await model.request({ type: 'plan', ...asked })
-  signal.throwIfAborted()
-  if (response.type !== 'planned') return
-  const { plan } = response
-  if (plan.designs.length > designsMax) return show({ plan, rows: [], done: 0, all: 0 })
-  await fillTable(
-    plan,
-    async (scenario, failure) => {
-      const tried = await model.request({ type: 'trial', scenario, failure })
-      signal.throwIfAborted()
-      return tried.type === 'tried' ? tried.trial : undefined
-    },
-    (rows, done, all) => show({ plan, rows, done, all }),
+/** Whether the open run has this design. */
+export function isInUse(editor: Editor, design: Design): boolean {
+  return Object.entries(design).every(([name, value]) => editor.setting(name)?.value === value)
+}
+
+async function planOf(model: Model, card: DesignCard, options: SurveyOptions): Promise<DesignPlan> {
+  const parts = options.isNamed ? [designSetting] : options.parts
+  const { seeds } = options
+  const response = await model.request({ type: 'plan', scenario: card.short, parts, seeds })
+  assert(response.type === 'planned', 'a plan is the response')
+  // Each row has all parts that have an effect. The others would only keep equal runs apart.
+  return { ...response.plan, scenario: withoutParts(card, response.plan.scenario) }
+}
+
+function withoutParts({ parts }: DesignCard, scenario: Scenario): Scenario {
+  const others = Object.entries(scenario.config ?? {}).filter(
+    ([key]) => !parts.some(({ name }) => name === key),
   )
-}
-
-/** All that a table's runs take from a scenario. */
-function basisOf({ config = {}, ...rest }: Scenario, compared: readonly string[]): string {
-  const others = Object.entries(config).filter(([name]) => !compared.includes(name))
-  return canonical({ ...rest, config: Object.fromEntries(others) })
+  return { ...scenario, config: Object.fromEntries(others) }
 }

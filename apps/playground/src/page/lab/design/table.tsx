@@ -1,16 +1,16 @@
 import type { DesignCell, DesignRow, Trial } from '@lockstep/sim'
-import { cellCaveats } from '@lockstep/sim/internal'
+import { cellCaveats, designSetting } from '@lockstep/sim/internal'
 import { createMemo, For, Index, type JSX, onMount, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
 import { caveatText } from '../form/figure-words.ts'
 import type { Editor } from '../form/editor.ts'
 import { amount, words } from '../form/words.ts'
-import { texts, translateMessage, translateName } from '../../texts.ts'
+import { texts, translate, translateMessage, translateName } from '../../texts.ts'
 import { translateFact } from '../../translate-run.ts'
-import { designsMax, type FilledTable, type Survey } from './survey.ts'
+import { Controls } from './controls.tsx'
+import type { FilledTable } from './fill.ts'
+import { designsMax, isInUse, type Survey } from './survey.ts'
 import { choiceLabel, designWords, failureLabel, partLabel } from '../form/design-words.ts'
-
-const seedChoices = [1, 3, 8, 20, 50]
 
 interface TabProps {
   editor: Editor
@@ -45,67 +45,12 @@ export function DesignsTab(props: TabProps): JSX.Element {
   )
 }
 
-function Controls(props: { editor: Editor; survey: Survey }): JSX.Element {
-  const { editor, survey } = props
-  const names = () => editor.form()?.settings.flatMap(({ name, isPart }) => (isPart ? [name] : []))
-  const toggle = (name: string): void => {
-    const { parts } = survey.options()
-    const others = parts.filter((one) => one !== name)
-    void survey.run({ parts: others.length < parts.length ? others : [...parts, name] })
-  }
-  const isRunning = (): boolean => survey.state() === 'running'
-  return (
-    <div class="designs-controls">
-      <div class="row wrap" role="group" aria-label={designWords.table.parts}>
-        <strong>{designWords.table.parts}</strong>
-        <For each={names()}>
-          {(name) => (
-            <label>
-              <input
-                type="checkbox"
-                checked={survey.options().parts.includes(name)}
-                onChange={() => toggle(name)}
-              />
-              {partLabel(editor, name)}
-            </label>
-          )}
-        </For>
-      </div>
-      <div class="row wrap">
-        <label>
-          {designWords.table.seeds}
-          <select
-            onChange={(event) => void survey.run({ seeds: Number(event.currentTarget.value) })}
-          >
-            <For each={seedChoices}>
-              {(n) => <option selected={n === survey.options().seeds}>{n}</option>}
-            </For>
-          </select>
-        </label>
-        <button
-          type="button"
-          class="button"
-          onClick={() => (isRunning() ? survey.cancel() : void survey.run())}
-        >
-          {isRunning() ? words.vary.cancel : designWords.table.again}
-        </button>
-        <Show when={isRunning()}>
-          <progress
-            aria-label={words.figures.running}
-            max={survey.table()?.all ?? 1}
-            value={survey.table()?.done ?? 0}
-          />
-        </Show>
-      </div>
-    </div>
-  )
-}
-
 function Table(props: TabProps & { table: FilledTable }): JSX.Element {
   const { editor } = props
   const plan = createMemo(() => props.table.plan)
   const parts = createMemo(() => {
-    const { designs, parts: compared } = plan()
+    const { designs, parts: compared, names: named } = plan()
+    if (named !== undefined) return { shown: [designSetting], fixed: [] }
     const names = [...new Set(designs.flatMap((design) => Object.keys(design)))]
     const isShown = (name: string): boolean =>
       compared.includes(name) || designs.some((design) => design[name] !== designs[0]?.[name])
@@ -138,6 +83,9 @@ function Table(props: TabProps & { table: FilledTable }): JSX.Element {
               </For>
               <th scope="col">{designWords.table.latency}</th>
               <th scope="col">{designWords.table.availability}</th>
+              <Show when={throughputLabel(editor)}>
+                {(label) => <th scope="col">{label()}</th>}
+              </Show>
               <td />
             </tr>
           </thead>
@@ -148,20 +96,41 @@ function Table(props: TabProps & { table: FilledTable }): JSX.Element {
           </tbody>
         </table>
       </div>
-      <p class="meta">{designWords.table.caption}</p>
+      <p class="meta">{captionOf(editor)}</p>
     </>
   )
 }
 
+function throughputLabel(editor: Editor): string | undefined {
+  const { throughput, short } = editor.form()?.design ?? {}
+  return throughput && translate(throughput.label, `throughput.${short?.lab}`)
+}
+
+function captionOf(editor: Editor): string {
+  const { timedAnswer, throughput } = editor.form()?.design ?? {}
+  const { caption } = designWords.table
+  const label = throughputLabel(editor)
+  return caption.whole([
+    caption.cells,
+    timedAnswer === undefined
+      ? caption.latency
+      : caption.timedLatency(translate(timedAnswer, `answer.${timedAnswer}`)),
+    caption.availability,
+    ...(label === undefined ? [] : [caption.throughput(label)]),
+    ...(throughput?.offered === undefined ? [] : [caption.offered(throughput.offered)]),
+  ])
+}
+
 function Row(props: TabProps & { row: DesignRow; parts: readonly string[] }): JSX.Element {
   const { editor } = props
+  const values = (): DesignRow['design'] =>
+    props.row.name === undefined ? props.row.design : { [designSetting]: props.row.name }
   const title = (): string =>
     props.parts
-      .filter((name) => name in props.row.design)
-      .map((name) => choiceLabel(editor, name, props.row.design[name] ?? null))
+      .filter((name) => name in values())
+      .map((name) => choiceLabel(editor, name, values()[name] ?? null))
       .join(' · ')
-  const isCurrent = (): boolean =>
-    Object.entries(props.row.design).every(([name, value]) => editor.setting(name)?.value === value)
+  const isCurrent = (): boolean => isInUse(editor, values())
   const verdict = (): string =>
     props.row.is === 'waiting' && props.survey.state() !== 'running'
       ? designWords.table.incomplete
@@ -177,6 +146,9 @@ function Row(props: TabProps & { row: DesignRow; parts: readonly string[] }): JS
       <td class="figure">
         {props.row.availability === null ? '–' : `${amount(100 * props.row.availability)} %`}
       </td>
+      <Show when={editor.form()?.design?.throughput}>
+        <td class="figure">{amount(props.row.throughput)}</td>
+      </Show>
       <td>
         <button
           type="button"
@@ -184,7 +156,7 @@ function Row(props: TabProps & { row: DesignRow; parts: readonly string[] }): JS
           title={designWords.table.adoptDesign(title())}
           aria-disabled={isCurrent()}
           onClick={() => {
-            if (!isCurrent()) void editor.edit({ do: 'set', values: props.row.design })
+            if (!isCurrent()) void editor.edit({ do: 'set', values: values() })
           }}
         >
           {isCurrent() ? designWords.table.adopted : designWords.table.adopt}

@@ -1,0 +1,46 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { performRun } from '../../apps/cli/src/single-runs.ts'
+import {
+  runsIn,
+  type ShippedRun,
+  type ShippedTable,
+} from '../../apps/playground/src/page/lab/design/shipped-table.ts'
+import { defaultPlan, labsWithTable, tableFile } from './shipped.ts'
+
+const stale = 'The table that the page ships is stale. Compute it again with `npm run designs`.'
+const isLong = process.env['LOCKSTEP_LONG'] === '1'
+
+/** The last run of each cell of a diagonal that meets every row and column, and the first row's throughput. */
+function sampleOf(table: ShippedTable): readonly ShippedRun[] {
+  const [rows, columns] = [table.plan.designs.length, table.plan.failures.length]
+  const runs = runsIn(table)
+  const ends = table.cells.map((_, place) => table.cells.slice(0, place + 1).flat().length)
+  const diagonal = Array.from({ length: Math.max(rows, columns) }, (_, step) => {
+    const place = (step % rows) * columns + (step % columns)
+    return (ends[place] ?? 0) - 1
+  })
+  return runs.filter((_, index) => diagonal.includes(index) || index === ends.at(-1))
+}
+
+describe.for(labsWithTable)('the shipped table of $name', (lab) => {
+  const read = (): ShippedTable => JSON.parse(readFileSync(tableFile(lab), 'utf8'))
+
+  test('has the rows, columns and settings that the page asks for', () => {
+    expect(read().plan, stale).toEqual(defaultPlan(lab))
+  })
+
+  test('has the results that the code gives', {
+    timeout: isLong ? 3_600_000 : 120_000,
+  }, async () => {
+    for (const { scenario, failure, result } of (isLong ? runsIn : sampleOf)(read())) {
+      const now = await performRun(
+        lab,
+        failure === undefined
+          ? { type: 'throughput', scenario }
+          : { type: 'trial', scenario, failure },
+      )
+      expect(result, stale).toEqual(now)
+    }
+  })
+})
