@@ -8,7 +8,7 @@ import {
 } from '../../apps/playground/src/page/lab/design/shipped-table.ts'
 import { defaultPlan, labsWithTable, tableFile } from './shipped.ts'
 
-const stale = 'The table that the page ships is stale. Compute it again with `npm run designs`.'
+const stale = 'is stale. Compute it again with `npm run designs`.'
 const isLong = process.env['LOCKSTEP_LONG'] === '1'
 
 /** The last run of each cell of a diagonal that meets every row and column, and the first row's throughput. */
@@ -27,7 +27,7 @@ describe.for(labsWithTable)('the shipped table of $name', (lab) => {
   const read = (): ShippedTable => JSON.parse(readFileSync(tableFile(lab), 'utf8'))
 
   test('has the rows, columns and settings that the page asks for', () => {
-    expect(read().plan, stale).toEqual(defaultPlan(lab))
+    expect(read().plan, `The shipped table ${stale}`).toEqual(defaultPlan(lab))
   })
 
   test('has the results that the code gives', {
@@ -40,7 +40,7 @@ describe.for(labsWithTable)('the shipped table of $name', (lab) => {
           ? { type: 'throughput', scenario }
           : { type: 'trial', scenario, failure },
       )
-      expect(result, stale).toEqual(now)
+      expect(result, `A run of the shipped table ${stale}`).toEqual(now)
     }
   })
 })

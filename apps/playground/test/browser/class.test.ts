@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'v
 import { builtPage, startServer } from '../../src/server/server.ts'
 import { en } from '../../src/texts/en.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
-import { goLive, switchTo, traceHash, type, unfold } from './lab.ts'
+import { choose, goLive, switchTo, traceHash, type, unfold } from './lab.ts'
 
 const secret = 'the-secret-of-this-test'
 
@@ -48,6 +48,7 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
   test('shares the live shop: a guest buys and kills a leader, a viewer only sees it, and all get one verdict', async () => {
     const errors: string[] = []
     const owner = await visit(`${playground.url}?view=lab&lab=shop#secret=${secret}`, errors)
+    await choose(owner, 'design', 'zookeeper-lock')
     // The manual's advice for a class: the load's buyers would compete with the students.
     await unfold(owner, 'load')
     await owner.getByRole('combobox', { name: 'Kind of load' }).selectOption({ label: 'None' })

@@ -1,9 +1,9 @@
-import { encodeLink, run, shortScenario, withFailure, withSettings } from '@lockstep/sim'
+import { encodeLink, run, shortScenario, withFailure } from '@lockstep/sim'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { labNamed } from '../../src/areas.ts'
 import { findChromium, Playground } from './browser.ts'
-import { choose, openTool, traceHash, verdict } from './lab.ts'
+import { choose, openTool, traceHash, unfold, verdict } from './lab.ts'
 import { serveStatic } from './static-host.ts'
 
 const chosen = (page: Page, part: string) =>
@@ -18,16 +18,23 @@ describe.skipIf(!findChromium())('the shop, on a static host,', () => {
 
   afterAll(() => playground.end())
 
-  test('oversells after three choices, and holds under the same fault after one more', async () => {
+  test('starts with a naive design, and shows Java only while the parts are those of a named one', async () => {
     const { page, errors } = await playground.open('')
     await page.getByTestId('way-shop').click()
-    await choose(page, 'failure', 'pause')
-    await choose(page, 'lock', 'none')
-    expect(await page.getByTestId('adjustments').innerText()).toContain('Fencing token')
     expect(await verdict(page, 'violated').innerText()).toContain('Oversold')
+    await page.waitForURL(new RegExp(`at=${labNamed('shop').form?.opening?.atMs}\\b`))
+    await page.getByTestId('tab-code').click()
+    await page.getByRole('button', { name: 'Next design' }).click()
+    await page.getByTestId('code').locator('[data-token=keyword]:text-is("synchronized")').waitFor()
+    await page.getByText('--design synchronized').waitFor()
+
     await choose(page, 'stock', 'conditional')
     await verdict(page, 'holds').waitFor()
-    expect(await chosen(page, 'failure')).toBe('pause')
+    expect(await chosen(page, 'design')).toBe('')
+    await page.getByText('This design has no Java method.').waitFor()
+    expect(await page.getByRole('button', { name: /\.java$/ }).count()).toBe(0)
+    await page.getByRole('button', { name: 'Previous design' }).click()
+    await page.getByRole('button', { name: 'CheckThenDecrement.java' }).waitFor()
     expect(errors).toEqual([])
     await page.close()
   })
@@ -42,21 +49,38 @@ describe.skipIf(!findChromium())('the shop, on a static host,', () => {
     await page.close()
   })
 
-  test('has a table whose cells open their runs, and shows its code', async () => {
-    const shop = labNamed('shop')
-    const plain = { ids: 'uuid', stock: 'conditional', lock: 'none', tx: 'none' }
-    const link = encodeLink(withSettings(shop, shortScenario(shop), plain))
-    const { page, errors } = await playground.open(`?view=lab#${link}`)
-    await page.getByTestId('tab-code').click()
-    await page.getByTestId('code').getByText('class').first().waitFor()
+  test('has its table without a run, opens a cell at the harm, and runs only what is new', async () => {
+    const { page, errors } = await playground.open('?view=lab&lab=shop')
+    await traceHash(page)
+    let workers = 0
+    page.on('worker', () => workers++)
+    const table = (state: string) => page.locator(`[data-testid=designs][data-state=${state}]`)
     await openTool(page, 'designs')
-    await page.locator('tbody tr:first-child td:nth-of-type(3)[data-cell=violated] button').click()
-    await verdict(page, 'violated').waitFor()
-    await page.getByRole('button', { name: 'Cancel' }).click()
-    await page.locator('[data-testid=designs][data-state=cancelled]').waitFor()
-    expect(await page.getByTestId('designs').innerText()).not.toContain('before your last change')
-    expect(await chosen(page, 'stock')).toBe('read-then-write')
-    expect(await chosen(page, 'failure')).toBe('pause')
+    const row = table('complete').getByRole('row', { name: /^Redis lock/ })
+    await row.locator('[data-cell=violated] button').first().click()
+    await expect.poll(() => chosen(page, 'design')).toBe('redis-lock')
+    await page.locator('[data-standing=violated]').first().waitFor()
+    await page.getByTestId('waterfall').getByText('unfinished').waitFor()
+    await table('complete').getByRole('row', { name: /^Unique key/ }).getByText('Use').click()
+    await expect.poll(() => chosen(page, 'design')).toBe('unique-key')
+    expect(await table('complete').innerText()).not.toContain('before your last change')
+    expect(workers).toBe(0)
+
+    const startsWorkers = async (button: string): Promise<void> => {
+      const before = workers
+      await page.getByRole('button', { name: button }).click()
+      await expect.poll(() => workers).toBeGreaterThan(before + 1)
+      await table('running').getByRole('button', { name: 'Cancel' }).click()
+      await expect.poll(() => page.workers().length).toBe(1)
+    }
+    await startsWorkers('Run again')
+    await page.getByRole('button', { name: 'Update' }).click()
+    await table('complete').waitFor()
+    await unfold(page, 'settings')
+    await page.getByLabel('Risk check').fill('7')
+    await page.keyboard.press('Enter')
+    await table('complete').getByText('before your last change').waitFor()
+    await startsWorkers('Update')
     expect(errors).toEqual([])
     await page.close()
   })

@@ -17,7 +17,7 @@ try {
     await page.locator('.hero-node[data-is="leader"]').waitFor()
     await page.screenshot({ path: join(docs, `map${ending}`) })
     await page.getByTestId('way-shop').click()
-    await choose(page, 'fence', 'false')
+    await choose(page, 'design', 'zookeeper-lock')
     await choose(page, 'failure', 'pause')
     await verdict(page, 'violated').waitFor()
     await page.getByTestId('system').waitFor()

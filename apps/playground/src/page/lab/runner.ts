@@ -53,7 +53,9 @@ function inSession(model: Model, slot: MeasureSlot): Runner {
     concurrency: 1,
     async request(request) {
       const pause = new Promise((resolve) => setTimeout(resolve, requestEveryMs))
-      return model.request(request).finally(() => pause)
+      const response = model.request(request)
+      await Promise.allSettled([response, pause])
+      return response
     },
     // Without a connection there is nothing left to stop.
     close: () => void model.request({ type: 'stop-measure', slot }).catch(() => {}),
