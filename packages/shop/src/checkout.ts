@@ -13,6 +13,8 @@ import type { OrderSteps } from './order-steps.ts'
 import type { Tables } from './tables.ts'
 
 export interface Checkout {
+  /** Whether it takes the lock on the item itself. */
+  readonly takesLock?: boolean
   /**
    * Rejects with a `Refusal` if the order was not placed. After any other error, it may have been. A checkout that
    * recognizes a repeated request resolves with the id of the order that counts.

@@ -18,12 +18,12 @@ export class OrderService {
     try {
       id = await this.#steps.nextId(purchase)
       life.send('number')
-      const lock = await this.#steps.lockItem(purchase)
+      const lock = this.#checkout.takesLock ? undefined : await this.#steps.lockItem(purchase)
       life.send('begin')
       try {
-        id = (await this.#checkout.run({ ...purchase, id, ...lock.fence })) ?? id
+        id = (await this.#checkout.run({ ...purchase, id, ...lock?.fence })) ?? id
       } finally {
-        await lock.release()
+        await lock?.release()
       }
       life.send('commit')
       return { is: 'placed', order: id }

@@ -40,7 +40,14 @@ export const orderLife: Machine<Life> = new Machine<Life>('received', {
 })
 
 /** Why an order was not placed. */
-export type Reason = 'sold-out' | 'no-money' | 'stale-token' | 'rolled-back' | 'unavailable'
+export type Reason =
+  | 'sold-out'
+  | 'no-money'
+  | 'duplicate'
+  | 'stale-token'
+  | 'stale-version'
+  | 'rolled-back'
+  | 'unavailable'
 
 /** The order was not placed, and never will be. */
 export class Refusal extends Error {
@@ -59,5 +66,5 @@ export class Refusal extends Error {
 
 /** What the buyer is told. An order that failed early has no id. */
 export type Answer =
-  | { readonly is: 'placed' | 'in-doubt'; readonly order: string }
+  | { readonly is: 'placed' | 'queued' | 'in-doubt'; readonly order: string }
   | { readonly is: 'refused'; readonly order: string | null; readonly reason: Reason }

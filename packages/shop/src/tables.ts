@@ -25,6 +25,7 @@ export interface AccountTable {
 }
 
 export interface OrderTable {
+  /** @throws {Refusal} `duplicate` if the table has a unique key on the buyer, and an order of theirs. */
   insert(order: Order): Promise<void>
 }
 

@@ -1,8 +1,10 @@
 import { fc, test } from '@fast-check/vitest'
+import { beanMethod } from '@lockstep/framework/ioc'
 import { describe, expect } from 'vitest'
-import { plainCheckout } from '../src/checkout.ts'
+import { Checkout, plainCheckout } from '../src/checkout.ts'
 import { orderLife, Refusal } from '../src/order.ts'
 import { OrderService } from '../src/order-service.ts'
+import { OrderSteps } from '../src/order-steps.ts'
 import { shopContext } from '../src/shop-context.ts'
 
 const calls = ['id', 'lock', 'count', 'setCount', 'debit', 'insert'] as const
@@ -33,7 +35,7 @@ async function shopWith(failing: string | undefined, error: Error, left = 1) {
       stock: 'read-then-write',
       checkRisk: () => Promise.resolve(),
     },
-    (steps) => plainCheckout(steps, tables),
+    [beanMethod(Checkout, [OrderSteps], (steps) => plainCheckout(steps, tables))],
     ({ buyer }, step) =>
       (hasFailed) =>
         traced.push(`${buyer} ${step}${hasFailed ? ' failed' : ''}`),

@@ -120,8 +120,10 @@ function plannedTimes(
     // Arrivals are a Poisson process. Rounding hides that engines differ in the last bit of a logarithm.
     const gapMs = (): number =>
       Math.round((-Math.log(1 - draw('arrival')) * 1e6 * burst) / perSecond) / 1e3
-    for (let at = fromMs + gapMs(); goesOn(at, times.length); at += gapMs())
-      times.push(...Array.from({ length: burst }, () => Math.floor(at)))
+    for (let at = fromMs + gapMs(); goesOn(at, times.length); at += gapMs()) {
+      const length = burst === 1 ? 1 : 1 + Math.floor((2 * burst - 1) * draw('burst'))
+      times.push(...Array.from({ length }, () => Math.floor(at)))
+    }
     return times
   }
   // The pauses vary, so that the clients do not fall into step with each other or with a timer.

@@ -70,7 +70,7 @@ export interface Load {
   readonly thinkMs?: Milliseconds
   /** An open loop: the mean rate of arrivals, which the clients take in turn. Latency counts from the arrival. */
   readonly perSecond?: number
-  /** How many arrivals of an open loop come at the same instant, 1 by default. The mean rate stays the same. */
+  /** How many arrivals of an open loop come at the same instant, on average. It is 1 by default, and does not change the rate. */
   readonly burst?: number
   /** Whether a client prefers the `nearest` servers, which is the default, or `any`, wherever they are. */
   readonly servers?: 'nearest' | 'any'

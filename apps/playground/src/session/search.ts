@@ -15,7 +15,12 @@ import {
   type Turn,
   writeOut,
 } from '@lockstep/sim'
-import { designLimits, faultsOf } from '@lockstep/sim/internal'
+import {
+  designLimits,
+  longEnough,
+  trialScenario,
+  withoutFailureSettings,
+} from '@lockstep/sim/internal'
 import { replayScenario } from './replay.ts'
 import type { Send } from './run.ts'
 import type { Replay } from './saved-run-protocol.ts'
@@ -82,10 +87,10 @@ export class Search {
     this.#sendFound(shrunk?.scenario ?? failing, violation.seed)
   }
 
-  /** Responds with a short run that breaks the design of `like`, or with how many runs held. */
+  /** Responds with a run that breaks the design of `like`, or with how many runs held. */
   async forDesign(like: Scenario): Promise<void> {
     const { lab, request, send } = this.#options
-    const candidates = candidatesFor(lab, shortScenario(lab, like))
+    const candidates = candidatesFor(lab, like)
     let undecided = 0
     let withoutSuccess = 0
     for (const [index, scenario] of candidates.entries()) {
@@ -167,22 +172,23 @@ export class Search {
   }
 }
 
-/** Each named failure under the seeds of the table of designs, and then the swarm's faults without its settings. */
-function candidatesFor(lab: Lab, short: Scenario): readonly Scenario[] {
+/**
+ * The open run, so that no search clears a design which that run breaks. Then each named failure under the seeds of
+ * the table of designs, and the swarm's faults without its settings.
+ */
+function candidatesFor(lab: Lab, open: Scenario): readonly Scenario[] {
+  const short = shortScenario(lab, withoutFailureSettings(lab, open))
   const seeded = (length: number): Scenario[] =>
     Array.from({ length }, (_, offset) => ({ ...short, seed: (short.seed + offset) >>> 0 }))
   const named = seeded(designLimits.usualSeeds).flatMap((scenario) =>
-    (lab.form?.failures ?? []).flatMap((failure) => {
-      const faults = faultsOf(lab, scenario, failure)
-      return faults === undefined ? [] : [{ ...scenario, faults }]
-    }),
+    (lab.form?.failures ?? []).flatMap(({ name }) => trialScenario(lab, scenario, name) ?? []),
   )
   const { faults } = lab.scenario
-  if (!isProfile(faults)) return named
+  if (!isProfile(faults)) return [open, ...named]
   const profile = { ...faults, settings: false }
   // A named failure may be the same profile, so these runs take further seeds.
   const further = seeded(designLimits.usualSeeds + randomRuns).slice(designLimits.usualSeeds)
-  return [...named, ...further.map((scenario) => ({ ...scenario, faults: profile }))]
+  return [open, ...named, ...further.map((one) => longEnough(lab, { ...one, faults: profile }))]
 }
 
 /**

@@ -49,6 +49,7 @@ export {
 } from './redis/connect.ts'
 export { tokenNumber } from './short-token.ts'
 export { redisGroup, type RedisGroupOptions } from './redis/group.ts'
+export { type RedisCall, type RedisReply, runScript } from './redis/lua/script.ts'
 export type { RedisLayout } from './redis/layout.ts'
 
 function lockServers(config: LockLabConfig, rules: LabRules): readonly ServerDefinition[] {

@@ -4,7 +4,8 @@ import type { Context, Milliseconds } from '@lockstep/process'
 import type { Answer, Purchase, Reason } from '../order.ts'
 import type { ItemLocks } from '../order-steps.ts'
 import type { Step, Trace } from '../shop-context.ts'
-import type { Design, ShopConfig } from './design.ts'
+import type { Config } from './config.ts'
+import type { Design } from './design.ts'
 
 /** A step of an order, or the end of its transaction after the last step. */
 export type Stage = Exclude<Step, 'run'> | 'commit' | 'rollback'
@@ -22,14 +23,20 @@ export interface RefusedOrder {
   readonly reason: Reason
 }
 
-/** The data of the mark `ended a step`. */
-export interface EndedStep {
+/** The parts that say where a step happens. */
+export type TracedParts = Pick<Design, 'ids' | 'stock' | 'lock' | 'tx' | 'log' | 'queue'>
+
+/** The data of the marks `began a step` and `ended a step`. */
+export interface MarkedStep {
   readonly request: string
   readonly stage: Stage
   readonly tookMs: Milliseconds
   readonly isFailed: boolean
-  readonly design: Design
+  readonly design: TracedParts
 }
+
+/** The steps of a request before its queue. */
+const admitting: readonly Step[] = ['nextId', 'admit', 'enqueue']
 
 interface Tracked {
   readonly request: string
@@ -39,17 +46,17 @@ interface Tracked {
 
 export class Activity {
   readonly #context: Context
-  readonly #design: Design
+  readonly #design: TracedParts
   readonly #orders = new Set<Tracked>()
   readonly #locks = new Set<Lock>()
   #begun = 0
   #placed = 0
   #refused: RefusedOrder | null = null
 
-  constructor(context: Context, config: ShopConfig) {
+  constructor(context: Context, config: Config) {
     this.#context = context
-    const { ids, stock, lock, fence, tx, log } = config
-    this.#design = { ids, stock, lock, fence, tx, log }
+    const { ids, stock, lock, tx, log, queue } = config
+    this.#design = { ids, stock, lock, tx, log, queue }
   }
 
   get orders(): readonly ActiveOrder[] {
@@ -74,39 +81,54 @@ export class Activity {
     return this.#refused
   }
 
-  async during({ request, buyer }: Purchase, place: () => Promise<Answer>): Promise<Answer> {
-    const tracked: Tracked = { request, order: { buyer, stage: 'nextId', count: null }, sinceMs: 0 }
-    this.#orders.add(tracked)
-    this.#begun++
-    const answer = await place()
-    this.#orders.delete(tracked)
-    if (answer.is === 'placed') this.#placed++
+  async during(purchase: Purchase, place: () => Promise<Answer>): Promise<Answer> {
+    const { buyer } = purchase
+    const answer = await this.#tracking(purchase, 'nextId', place)
+    if (answer.is === 'placed' || answer.is === 'queued') {
+      this.#placed++
+      this.#context.mark('took an order', { ...purchase, order: answer.order })
+    }
     this.#refused = answer.is === 'refused' ? { buyer, reason: answer.reason } : null
     return answer
   }
 
-  read({ request }: Purchase, count: number | undefined): void {
-    this.#update(request, { count: count ?? null })
+  /** Tracks an order that comes from the queue. */
+  consuming<Result>(purchase: Purchase, place: () => Promise<Result>): Promise<Result> {
+    return this.#tracking(purchase, 'takeItem', place)
   }
 
-  /** Reports each step as a mark. Of the checkout it reports what follows the last step. */
-  readonly trace: Trace = ({ request }, step) => {
-    const beganMs = this.#context.elapsed()
+  read({ request }: Purchase, count: number | undefined): void {
+    this.#update(this.#find(request, 'takeItem'), { count: count ?? null })
+  }
+
+  /** Reports each step as marks. Of the checkout it reports what follows the last step. */
+  readonly trace: Trace = ({ request, buyer }, step) => {
+    const tracked = this.#find(request, step)
     if (step === 'run') {
       return (isFailed) => {
-        const tracked = this.#find(request)
         // After a timeout the last step may still be running, and its own span covers the time.
         const isEnding = tracked?.order.stage === 'commit' || tracked?.order.stage === 'rollback'
         if (isEnding && this.#design.tx !== 'none')
-          this.#report(request, isFailed ? 'rollback' : 'commit', tracked.sinceMs, false)
+          this.#report(
+            'ended',
+            request,
+            tracked.order.stage,
+            tracked.sinceMs,
+            isFailed && tracked.order.stage === 'commit',
+          )
       }
     }
-    this.#update(request, { stage: step })
+    const beganMs = this.#context.elapsed()
+    const isShown = step !== 'lockItem' || this.#design.lock !== 'none'
+    this.#update(tracked, { stage: step })
+    if (step === 'admit') this.#context.mark('asked the counter', { request, buyer })
+    if (isShown) this.#report('began', request, step, beganMs, false)
     return (isFailed) => {
-      if (step !== 'lockItem' || this.#design.lock !== 'none')
-        this.#report(request, step, beganMs, isFailed)
-      if (isFailed) this.#update(request, { stage: 'rollback', count: null })
-      else this.#update(request, step === 'record' ? { stage: 'commit' } : {})
+      if (isShown) this.#report('ended', request, step, beganMs, isFailed)
+      if (isFailed) this.#update(tracked, { stage: 'rollback', count: null })
+      else this.#update(tracked, step === 'record' ? { stage: 'commit' } : {})
+      if (!isFailed && step === 'record' && this.#design.tx !== 'none')
+        this.#report('began', request, 'commit', this.#context.elapsed(), false)
     }
   }
 
@@ -121,6 +143,7 @@ export class Activity {
         lock.signal.addEventListener('abort', () => this.#context.mark('lost the lock', about))
         const release = (): Promise<boolean> => {
           this.#locks.delete(lock)
+          this.#context.mark('released the lock')
           return lock.release()
         }
         return { token: lock.token, release }
@@ -128,21 +151,43 @@ export class Activity {
     }
   }
 
-  #report(request: string, stage: Stage, beganMs: Milliseconds, isFailed: boolean): void {
-    const tookMs = this.#context.elapsed() - beganMs
-    const step: EndedStep = { request, stage, tookMs, isFailed, design: this.#design }
-    this.#context.mark('ended a step', step)
+  async #tracking<Result>(
+    { request, buyer }: Purchase,
+    stage: Stage,
+    work: () => Promise<Result>,
+  ): Promise<Result> {
+    const tracked: Tracked = { request, order: { buyer, stage, count: null }, sinceMs: 0 }
+    this.#orders.add(tracked)
+    this.#begun++
+    try {
+      return await work()
+    } finally {
+      this.#orders.delete(tracked)
+    }
   }
 
-  /** A saga that an earlier incarnation began has no entry. */
-  #update(request: string, change: Partial<ActiveOrder>): void {
-    const tracked = this.#find(request)
+  #report(
+    moment: 'began' | 'ended',
+    request: string,
+    stage: Stage,
+    beganMs: Milliseconds,
+    isFailed: boolean,
+  ): void {
+    const tookMs = this.#context.elapsed() - beganMs
+    const step: MarkedStep = { request, stage, tookMs, isFailed, design: this.#design }
+    this.#context.mark(`${moment} a step`, step)
+  }
+
+  /** A saga that an earlier incarnation began is not tracked. */
+  #update(tracked: Tracked | undefined, change: Partial<ActiveOrder>): void {
     if (tracked === undefined) return
     tracked.order = { ...tracked.order, ...change }
     tracked.sinceMs = this.#context.elapsed()
   }
 
-  #find(request: string): Tracked | undefined {
-    return [...this.#orders].find((one) => one.request === request)
+  /** A service can consume an order whose request it has not answered yet. */
+  #find(request: string, step: Step): Tracked | undefined {
+    const own = [...this.#orders].filter((one) => one.request === request)
+    return own.at(admitting.includes(step) ? 0 : -1)
   }
 }

@@ -1,16 +1,33 @@
 import type { Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
-import { finalReaderId } from '@lockstep/sim'
-import { tableNames } from './database.ts'
-import { leaseMs, openingBalance, type ShopConfig, timeoutsOf } from './design.ts'
-import type { Contents, Workload, Write } from './messages.ts'
+import { finalReaderId, type Label } from '@lockstep/sim'
+import {
+  type Config,
+  leaseMs,
+  openingBalance,
+  type ShopConfig,
+  timeoutsOf,
+  waitTimeoutMs,
+} from './config.ts'
+import { buyersOf, tableNames } from './database.ts'
+import type { LocalReply } from './local/messages.ts'
+import type { Contents, Returned, Workload, Write } from './messages.ts'
+import type { Keys } from './redis/messages.ts'
+import { databaseId, queueServerOf } from './servers.ts'
 
-/** A branch in a database, an order in a service, or without a buyer the lock that a service holds. */
+/** A branch in a database, an order in a service or a queue, or without a buyer the lock that a service holds. */
 interface Unfinished {
   readonly at: NodeId
   readonly buyer: number | null
+  readonly isQueued?: boolean
 }
 
-/** The contents of all three databases at one moment. */
+/** How the test order ended. It is `overtaken` if the items went meanwhile, or something got stuck. */
+type TestOrder = { readonly tries: number } & (
+  | { readonly is: 'served' | 'sold-out' | 'overtaken' }
+  | { readonly is: 'failed'; readonly why: Label }
+)
+
+/** The contents of all three tables at one moment. */
 export interface Audit {
   readonly type: 'audited'
   readonly items: number
@@ -23,6 +40,14 @@ export interface Audit {
   readonly spent: readonly (readonly [buyer: number, amount: number])[]
   /** All that is unfinished, the oldest first. That one is stuck; the others may only wait for it. */
   readonly stuck: readonly Unfinished[]
+  /** Whether the sale allows each buyer only one order. */
+  readonly isOnePerBuyer?: boolean
+  /** All items that were away for a while. Missing behind a counter, which does not know whom it has counted. */
+  readonly returned?: readonly Returned[]
+  /** The buyers whom Redis remembers, in a design whose poll asks for that. */
+  readonly admitted?: readonly number[]
+  /** It was placed after this reading. */
+  readonly testOrder?: TestOrder
 }
 
 const pauseMs: Milliseconds = 50
@@ -30,7 +55,9 @@ const pauseMs: Milliseconds = 50
 /** No order stays unfinished for longer in a healthy shop, also if a peer must take it over. */
 export function longestOrderMs(config: ShopConfig): Milliseconds {
   const { waitMs, timeoutMs, workMs } = config
-  return Math.max(2 * waitMs + 2 * timeoutMs + workMs, 4 * leaseMs(config))
+  const recoveryMs =
+    config.tx === 'local' ? waitTimeoutMs(config) + 2 * timeoutMs : 4 * leaseMs(config)
+  return Math.max(2 * waitMs + 2 * timeoutMs + workMs, recoveryMs)
 }
 
 /**
@@ -43,7 +70,7 @@ export function longestOrderMs(config: ShopConfig): Milliseconds {
 export async function audit(
   port: Port,
   nodes: readonly NodeId[],
-  config: ShopConfig,
+  config: Config,
 ): Promise<Audit | undefined> {
   const isFinal = port.id === finalReaderId
   const longestMs = longestOrderMs(config)
@@ -76,23 +103,29 @@ function keyOf({ at, buyer }: Unfinished): string {
 async function read(
   port: Port,
   nodes: readonly NodeId[],
-  config: ShopConfig,
+  config: Config,
 ): Promise<{ readonly audit: Audit; readonly version: string } | undefined> {
-  const ask = <Response extends Reply>(ids: readonly NodeId[]) =>
-    Promise.all(
-      ids.map(
-        (id) =>
-          port.call(id, { type: 'Audit' }, timeoutsOf(config).audit) as Promise<
-            Response | undefined
-          >,
-      ),
-    )
-  const [tables, services] = await Promise.all([ask<Contents>(tableNames), ask<Workload>(nodes)])
-  const [stock, accounts, orders] = tables
-  if (!stock || !accounts || !orders || services.includes(undefined)) return undefined
+  const ask: Ask = async <Response extends Reply>(ids: readonly NodeId[]) => {
+    const timeoutMs = timeoutsOf(config).audit
+    const replies = await Promise.all(ids.map((id) => port.call(id, { type: 'Audit' }, timeoutMs)))
+    return replies.includes(undefined) ? undefined : (replies as Response[])
+  }
+  const queueServer = queueServerOf(config)
+  const [tables, services, queues] = await Promise.all([
+    readTables(ask, config),
+    ask<Workload>(nodes),
+    ask<Keys>(queueServer === undefined ? [] : [queueServer]),
+  ])
+  const [stock, accounts, orders] = tables ?? []
+  if (!stock || !accounts || !orders || !services || !queues) return undefined
+  const [queue] = queues
   const stuck = [
-    ...tableNames.flatMap((at, index) =>
-      (tables[index]?.open ?? []).map(({ buyer }) => ({ at, buyer })),
+    // Only the oldest entry counts, since a long queue is not stuck while it moves.
+    ...(queueServer === undefined || typeof queue?.first !== 'number'
+      ? []
+      : [{ at: queueServer, buyer: queue.first, isQueued: true }]),
+    ...[stock, accounts, orders].flatMap(({ at, open }) =>
+      open.map(({ buyer }) => ({ at, buyer })),
     ),
     ...nodes.flatMap((at, index) => {
       const { buyers = [], holdsLock = false } = services[index] ?? {}
@@ -105,10 +138,33 @@ async function read(
     left: stock.balances[0] ?? 0,
     taken: stock.committed,
     orders: orders.committed.map(({ buyer, order }) => ({ buyer, order })),
-    spent: accounts.balances
-      .map((balance, index) => [index + 1, openingBalance(index + 1, config) - balance] as const)
+    spent: buyersOf(config)
+      .map(
+        (buyer, row) =>
+          [buyer, openingBalance(buyer, config) - (accounts.balances[row] ?? 0)] as const,
+      )
       .filter(([, amount]) => amount !== 0),
     stuck,
+    ...(config.perBuyer !== 'any' && { isOnePerBuyer: true }),
+    ...(queue === undefined && { returned: stock.returned }),
+    ...(queue !== undefined && config.queue === 'stream' && { admitted: queue.admitted }),
   }
-  return { audit: found, version: JSON.stringify([found, services.map((one) => one?.version)]) }
+  return { audit: found, version: JSON.stringify([found, services.map((one) => one.version)]) }
+}
+
+/** Resolves with the responses of all, or with `undefined` if one is silent. */
+type Ask = <Response extends Reply>(ids: readonly NodeId[]) => Promise<Response[] | undefined>
+
+/** The three tables, each with the server that has it. */
+async function readTables(
+  ask: Ask,
+  { tx }: Config,
+): Promise<readonly (Omit<Contents, 'type' | 're'> & { readonly at: NodeId })[] | undefined> {
+  if (tx !== 'local')
+    return (await ask<Contents>(tableNames))?.map((one, index) => ({
+      ...one,
+      at: tableNames[index] ?? '',
+    }))
+  const [reply] = (await ask<Extract<LocalReply, { type: 'Tables' }>>([databaseId])) ?? []
+  return reply?.tables.map((one) => ({ ...one, at: databaseId }))
 }

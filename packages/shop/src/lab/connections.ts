@@ -20,7 +20,8 @@ import {
 import { StoreClient } from '@lockstep/raft'
 import { TreeClient } from '@lockstep/zab'
 import type { Parts } from '../order-steps.ts'
-import { leaseMs, type ShopConfig, timeoutsOf } from './design.ts'
+import { type Config, leaseMs, timeoutsOf } from './config.ts'
+import { connectRedis } from './redis/connect.ts'
 import {
   counterId,
   idDatabaseId,
@@ -49,12 +50,12 @@ export async function untilOpen<Opened>(
 
 export class Connections {
   readonly #port: ProcessPort
-  readonly #config: ShopConfig
+  readonly #config: Config
   readonly #randomness: Randomness
   readonly #redis: RedisConnection | undefined
   #raft: StoreClient | undefined
 
-  constructor(port: ProcessPort, config: ShopConfig) {
+  constructor(port: ProcessPort, config: Config) {
     this.#port = port
     this.#config = config
     this.#randomness = { draw: (bytes) => bytes.set(bytes.map(() => 256 * port.random('bytes'))) }
@@ -93,6 +94,10 @@ export class Connections {
         return new UuidV4({ randomness })
       case 'database':
         return { next: async () => (await segments.load(tag, 1)).first }
+      case 'plain-redis': {
+        const redis = connectRedis(clock, counterId, requestTimeoutMs)
+        return { next: async () => String(await redis('INCR', tag)) }
+      }
       case 'redis':
         return new RedisSequence({
           redis: connectCounterRedis(clock, counterId, requestTimeoutMs),

@@ -1,16 +1,29 @@
 /** A database of the shop: a bank of the transactions' lab, which also knows whose order each branch is. */
 import { mayPass } from '@lockstep/lock'
-import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
-import { type Bank, openBank } from '@lockstep/tx/lab'
+import type {
+  Context,
+  Message,
+  Milliseconds,
+  NodeId,
+  Process,
+  RecoveredState,
+} from '@lockstep/process'
+import { type Bank, type LockingBank, openBank, QueueingBank } from '@lockstep/tx/lab'
 import type { Tables } from '../tables.ts'
-import { openingBalance, type ShopConfig } from './design.ts'
+import { type Config, openingBalance, testBuyer } from './config.ts'
+import { hasCoordinator } from './design.ts'
 import { english } from './english.ts'
-import type { Contents, Details, Request, Write } from './messages.ts'
+import type { Contents, Details, Request, Returned, Write } from './messages.ts'
 
 export type TableName = keyof Tables
 
 /** The stock has one row. The accounts and the orders have one for each buyer. */
 export const tableNames: readonly TableName[] = ['stock', 'account', 'orders']
+
+/** A bank counts its rows from 1, so the test buyer's is the last. */
+export function rowOf(buyer: number, { accounts }: Config): number {
+  return buyer === testBuyer ? accounts + 1 : buyer
+}
 
 /** The highest token that has read the stock. Only its order may write, and after a compensation none. */
 interface Fence {
@@ -38,15 +51,32 @@ export const soundFence: FenceRules = { revokes: true }
 
 const shownMax = 3
 
-export class Database implements Process {
-  readonly leavesPromises = true
+/** One of three databases. A statement waits for its row, which stays locked until the commit before it is durable. */
+export function openDatabase(
+  context: Context,
+  table: TableName,
+  config: Config,
+  rules: FenceRules,
+): Process {
+  return new QueueingBank(context, {
+    lockWaitMs: config.timeoutMs,
+    build: (inner) => new Database(inner, table, config, rules),
+    tableOf: () => table,
+  })
+}
+
+class Database implements LockingBank {
   readonly #context: Context
-  readonly #config: ShopConfig
+  readonly #config: Config
   readonly #rules: FenceRules
   readonly #table: TableName
   readonly #opening: readonly number[]
-  readonly #bank: Bank
+  readonly #bank: Bank & LockingBank
   readonly #writes = new Map<string, Write>()
+  readonly #branchesOf = new Map<number, Set<string>>()
+  /** When this incarnation's branches wrote, and for how long those that were undone had done so. */
+  readonly #writtenAtMs = new Map<string, Milliseconds>()
+  readonly #heldMs = new Map<string, Milliseconds>()
   /** The newest keys of `#writes`. */
   #recent: readonly string[] = []
   #fence: Fence | undefined
@@ -54,14 +84,14 @@ export class Database implements Process {
   /** A request must see the effect of the one before it, and the bank's effects are asynchronous. */
   #last: Promise<void> = Promise.resolve()
 
-  constructor(context: Context, table: TableName, config: ShopConfig, rules: FenceRules) {
+  constructor(context: Context, table: TableName, config: Config, rules: FenceRules) {
     this.#context = context
     this.#config = config
     this.#rules = rules
     this.#table = table
     this.#opening = openingRows(table, config)
     // Without a transaction, each statement is a step that nobody compensates.
-    const mode = config.tx === 'none' ? 'saga' : config.tx
+    const mode = hasCoordinator(config.tx) ? config.tx : 'saga'
     this.#bank = openBank(context, { mode, balances: this.#opening, idleMs: config.timeoutMs })
   }
 
@@ -72,16 +102,28 @@ export class Database implements Process {
   }
 
   receive(from: NodeId, message: Message): void {
+    void this.serve(from, message)
+  }
+
+  serve(from: NodeId, message: Message): Promise<void> {
     this.#last = this.#last.then(() => this.#serve(from, message as Statement))
+    return this.#last
+  }
+
+  rowLocks(): ReturnType<LockingBank['rowLocks']> {
+    return this.#bank.rowLocks()
+  }
+
+  abandon(branch: string): void {
+    this.#bank.abandon(branch)
   }
 
   timeout(timer: string): void {
     this.#bank.timeout(timer)
   }
 
-  /** It comes after the requests that the connection has already delivered. */
   hungUp(peer: NodeId): void {
-    this.#last = this.#last.then(() => this.#bank.hungUp?.(peer))
+    this.#bank.hungUp?.(peer)
   }
 
   view(): DatabaseView {
@@ -122,7 +164,9 @@ export class Database implements Process {
       case 'Cancel':
       case 'MoveBack':
         this.#revoke(request.branch)
-        return this.#bank.serve(from, request)
+        return this.#undo(from, request)
+      case 'Rollback':
+        return this.#undo(from, request)
       default:
         return this.#bank.serve(from, request)
     }
@@ -139,7 +183,7 @@ export class Database implements Process {
       else if (!this.#isCurrent(request)) return this.#refuse(request)
     }
     const count = this.#free(account)
-    this.#context.mark('read the stock', { buyer, count })
+    this.#context.mark('read the stock', { request: request.request, buyer, count })
     const statement = { type: 'Statement', re, balance: count }
     return statement
   }
@@ -150,6 +194,13 @@ export class Database implements Process {
       return this.#context.sendOnceSynced(from, this.#refuse(request))
     if ((this.#bank.rowOf(account).lockedBy ?? branch) !== branch)
       return this.#context.sendOnceSynced(from, lockConflict(request))
+    const rival = this.#otherOrderIn(request)
+    if (rival !== undefined && this.#config.perBuyer === 'unique-key') {
+      const refusal = rival === 'open' ? lockConflict(request) : refusalOf(request, 'duplicate-key')
+      if (rival === 'committed')
+        this.#context.mark('refused a second order', { request: request.request, buyer })
+      return this.#context.sendOnceSynced(from, refusal)
+    }
     const before = this.#free(account)
     const write = { buyer, order, before, after: count ?? before + request.amount }
     const statement: Statement = { ...request, amount: write.after - before }
@@ -157,19 +208,45 @@ export class Database implements Process {
     // The record comes first in the log, so every durable branch has one.
     if (isNew && write.after >= 0) this.#save({ shop: 'write', branch, write })
     await this.#bank.serve(from, statement)
-    if (isNew && this.#bank.endOf(branch) !== 'rolled-back')
-      this.#context.mark(writeMarks[this.#table], write)
+    if (!isNew || this.#bank.endOf(branch) === 'rolled-back') return
+    this.#writtenAtMs.set(branch, this.#context.elapsed())
+    this.#context.mark(writeMarks[this.#table], { ...write, request: request.request })
+    if (rival !== undefined)
+      this.#context.mark('inserted a second order', { request: request.request, buyer })
+  }
+
+  /** How the branch has ended that inserted another order of this buyer, in a sale that allows only one. */
+  #otherOrderIn({ branch, buyer }: Statement): string | undefined {
+    if (this.#table !== 'orders' || this.#config.perBuyer === 'any') return undefined
+    return [...(this.#branchesOf.get(buyer) ?? [])]
+      .filter((other) => other !== branch)
+      .map((other) => this.#bank.endOf(other))
+      .find((end) => end !== 'rolled-back')
+  }
+
+  async #undo(from: NodeId, request: Statement): Promise<void> {
+    const { branch } = request
+    await this.#bank.serve(from, request)
+    const writtenAtMs = this.#writtenAtMs.get(branch)
+    if (writtenAtMs === undefined || this.#bank.endOf(branch) !== 'rolled-back') return
+    this.#writtenAtMs.delete(branch)
+    this.#heldMs.set(branch, this.#context.elapsed() - writtenAtMs)
   }
 
   #isCurrent({ token, order }: Details): boolean {
     return this.#fence?.token === token && this.#fence?.order === order
   }
 
-  #refuse({ id: re, buyer, token }: Statement): Message {
+  #refuse(statement: Statement): Message {
+    const { request, buyer, token } = statement
     this.#refused = token
-    this.#context.mark('refused an old token', { buyer, token, highest: this.#fence?.token })
-    const refused = { type: 'Refused', re, ...english.stated({ say: 'stale-token' }) }
-    return refused
+    this.#context.mark('refused an old token', {
+      request,
+      buyer,
+      token,
+      highest: this.#fence?.token,
+    })
+    return refusalOf(statement, 'stale-token')
   }
 
   #revoke(branch: string): void {
@@ -190,7 +267,20 @@ export class Database implements Process {
         this.#bank.endOf(branch) === end ? [write] : [],
       )
     const balances = this.#opening.map((_, index) => this.#free(index + 1))
-    return { type: 'Contents', re, balances, committed: ended('committed'), open: ended('open') }
+    const [committed, open] = [ended('committed'), ended('open')]
+    return { type: 'Contents', re, balances, committed, open, returned: this.#returned() }
+  }
+
+  /** Under XA nobody sees a write that is rolled back later. */
+  #returned(): readonly Returned[] {
+    if (this.#table !== 'stock' || this.#config.tx === 'xa') return []
+    return [...this.#writes]
+      .filter(([branch]) => this.#bank.endOf(branch) === 'rolled-back')
+      .map(([branch, { buyer, order }]) => ({
+        buyer,
+        order,
+        heldMs: this.#heldMs.get(branch) ?? null,
+      }))
   }
 
   #save(entry: OwnEntry): void {
@@ -205,6 +295,7 @@ export class Database implements Process {
     }
     const { branch, write } = entry
     this.#writes.set(branch, write)
+    this.#branchesOf.set(write.buyer, (this.#branchesOf.get(write.buyer) ?? new Set()).add(branch))
     this.#recent = [...this.#recent.filter((one) => one !== branch).slice(-2 * shownMax), branch]
   }
 }
@@ -216,21 +307,29 @@ export const writeMarks: Readonly<Record<TableName, string>> = {
   orders: 'inserted an order',
 }
 
-/** The client repeats such a statement, which stands for waiting on the row's lock. */
-function lockConflict({ id: re }: Request): Message {
-  const refused = { type: 'Refused', re, isLocked: true, ...english.stated({ say: 'row-locked' }) }
+function refusalOf({ id: re }: Request, say: string): Message {
+  const refused = { type: 'Refused', re, ...english.stated({ say }) }
   return refused
 }
 
-function openingRows(table: TableName, config: ShopConfig): readonly number[] {
+/** The client repeats such a statement, which stands for waiting on a lock that has no queue, like AT's global one. */
+function lockConflict(request: Request): Message {
+  const refused = { ...refusalOf(request, 'row-locked'), isLocked: true }
+  return refused
+}
+
+/** The buyers in the order of their rows. */
+export function buyersOf({ accounts }: Config): readonly number[] {
+  return [...Array.from({ length: accounts }, (_, index) => index + 1), testBuyer]
+}
+
+function openingRows(table: TableName, config: Config): readonly number[] {
   if (table === 'stock') return [config.items]
-  return Array.from({ length: config.accounts }, (_, index) =>
-    table === 'account' ? openingBalance(index + 1, config) : 0,
-  )
+  return buyersOf(config).map((buyer) => (table === 'account' ? openingBalance(buyer, config) : 0))
 }
 
 /** A database's displayed state. */
-export interface DatabaseView extends Pick<ShopConfig, 'tx' | 'items'> {
+export interface DatabaseView extends Pick<Config, 'tx' | 'items'> {
   readonly is: 'database'
   readonly table: TableName
   /** The sum of all rows, less that before the sale. */

@@ -1,144 +1,130 @@
-import { type Milliseconds, worded } from '@lockstep/process'
-import type { Conflict } from '@lockstep/sim'
-import * as v from 'valibot'
+/** The parts of a design, and which choices go together. */
+import { worded } from '@lockstep/process'
+import type { Conflict, SettingValue } from '@lockstep/sim'
 
 /** The choices for each part. */
 export const choices = {
-  ids: ['uuid', 'database', 'redis', 'snowflake', 'leaf'],
-  stock: ['read-then-write', 'conditional'],
-  lock: ['none', 'redis', 'sentinel', 'redlock', 'zookeeper', 'etcd'],
+  tx: ['local', 'none', 'xa', 'at', 'tcc', 'saga'],
+  stock: [
+    'check-then-decrement',
+    'read-then-write',
+    'conditional',
+    'for-update',
+    'version',
+    'unchecked',
+  ],
+  lock: [
+    'none',
+    'synchronized',
+    'plain-redis',
+    'redis',
+    'sentinel',
+    'redlock',
+    'zookeeper',
+    'etcd',
+  ],
+  unlock: ['after-commit', 'before-commit'],
   fence: [true, false],
-  tx: ['none', 'xa', 'at', 'tcc', 'saga'],
   log: ['disk', 'raft'],
+  perBuyer: ['any', 'unchecked', 'lookup', 'unique-key'],
+  queue: ['none', 'decr', 'lua', 'stream'],
+  answer: ['queued', 'placed'],
+  ack: ['after', 'before'],
+  reconciles: [true, false],
+  ids: ['uuid', 'database', 'plain-redis', 'redis', 'snowflake', 'leaf'],
 } as const
 
 /** One choice for each part of the shop. */
 export type Design = { readonly [Part in keyof typeof choices]: (typeof choices)[Part][number] }
 
-/** The shop's design, its sale and its timeouts. */
-export interface ShopConfig extends Design {
-  /** The items on sale. */
-  readonly items: number
-  /** The buyers' accounts. In a longer sale, the buyers come again. */
-  readonly accounts: number
-  /** Every account with a multiple of this number is empty. With 0, none is. */
-  readonly emptyEvery: number
-  /** The duration of the risk check, between reading and writing the stock. */
-  readonly workMs: Milliseconds
-  /** How long a lock lasts if its holder falls silent. */
-  readonly ttlMs: Milliseconds
-  /** How long an order waits for the lock. */
-  readonly waitMs: Milliseconds
-  /** A transaction or a saga is rolled back after this time. */
-  readonly timeoutMs: Milliseconds
-  /** Whether random faults may destroy the disk of an order service. Only a log in Raft survives that. */
-  readonly losesDisks: boolean
-  /** The timeout of a request to a database, 200 by default. Those of the other requests are multiples of it. */
-  readonly requestTimeoutMs?: Milliseconds
-  /** Sentinel's `down-after-milliseconds`, 300 by default. */
-  readonly downAfterMs?: Milliseconds
-  /** Raft's shortest election timeout and ZooKeeper's sync limit. By default they are those of their groups. */
-  readonly electionTimeoutMs?: Milliseconds
+/** The parts that a design may leave out, with the choices that it then has. */
+export const optionalParts = {
+  unlock: 'after-commit',
+  perBuyer: 'any',
+  queue: 'none',
+  answer: 'queued',
+  ack: 'after',
+  reconciles: false,
+} as const
+
+/** A design as a scenario has it. It can have choices for parts that have no effect. */
+export type GivenDesign = Omit<Design, keyof typeof optionalParts> &
+  Partial<Pick<Design, keyof typeof optionalParts>>
+
+const isLocal = ({ tx }: GivenDesign): boolean => tx === 'local'
+const hasQueue = (design: GivenDesign): boolean =>
+  isLocal(design) && (design.queue ?? 'none') !== 'none'
+
+/** The choices that change nothing. */
+const neutral = {
+  lock: 'none',
+  unlock: 'after-commit',
+  fence: false,
+  log: 'disk',
+  queue: 'none',
+  answer: 'queued',
+  ack: 'after',
+  reconciles: false,
+} as const
+
+/** When a part has an effect. The others always have one. */
+export const appliesIn: Readonly<Record<keyof typeof neutral, (design: GivenDesign) => boolean>> = {
+  lock: (design) => !hasQueue(design),
+  unlock: (design) => isLocal(design) && !hasQueue(design) && design.lock !== 'none',
+  fence: (design) => !isLocal(design),
+  log: (design) => !isLocal(design),
+  queue: isLocal,
+  answer: hasQueue,
+  ack: hasQueue,
+  reconciles: hasQueue,
 }
 
-const defaultRequestTimeoutMs: Milliseconds = 200
-
-/** A safe design that uses every package. */
-export const shopConfig: ShopConfig = {
-  ids: 'snowflake',
-  stock: 'read-then-write',
-  lock: 'zookeeper',
-  fence: true,
-  tx: 'tcc',
-  log: 'raft',
-  items: 50,
-  accounts: 250,
-  emptyEvery: 0,
-  workMs: 5,
-  ttlMs: 400,
-  waitMs: 1_500,
-  timeoutMs: 1_500,
-  losesDisks: true,
-  requestTimeoutMs: defaultRequestTimeoutMs,
-  downAfterMs: 300,
-}
-
-export const accountsMax = 1_000
-
-const integer = (min: number, max: number): v.GenericSchema =>
-  v.optional(v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max)))
-
-/** Validates untrusted settings. */
-export const configSchema: v.GenericSchema = v.strictObject({
-  ids: v.optional(v.picklist(choices.ids)),
-  stock: v.optional(v.picklist(choices.stock)),
-  lock: v.optional(v.picklist(choices.lock)),
-  fence: v.optional(v.boolean()),
-  tx: v.optional(v.picklist(choices.tx)),
-  log: v.optional(v.picklist(choices.log)),
-  items: integer(1, 100_000),
-  accounts: integer(1, accountsMax),
-  emptyEvery: integer(0, accountsMax),
-  workMs: integer(0, 10_000),
-  ttlMs: integer(100, 60_000),
-  waitMs: integer(1, 60_000),
-  timeoutMs: integer(1, 60_000),
-  losesDisks: v.optional(v.boolean()),
-  requestTimeoutMs: integer(20, 60_000),
-  downAfterMs: integer(30, 60_000),
-  electionTimeoutMs: integer(200, 60_000),
-})
-
-/** The money in an account before the sale. */
-export function openingBalance(buyer: number, { emptyEvery }: ShopConfig): number {
-  return emptyEvery > 0 && buyer % emptyEvery === 0 ? 0 : 100
-}
-
-/** A service keeps its decision log and its worker id for longer than its lock, so a short pause ends no transaction. */
-export function leaseMs({ ttlMs }: ShopConfig): Milliseconds {
-  return Math.max(1_200, 3 * ttlMs)
-}
-
-/** The timeout of each kind of request. */
-export function timeoutsOf({
-  requestTimeoutMs: ms = defaultRequestTimeoutMs,
-}: ShopConfig): Readonly<
-  Record<
-    'database' | 'connect' | 'redis' | 'master' | 'ids' | 'audit' | 'member' | 'ensemble',
-    Milliseconds
-  >
-> {
-  return {
-    database: ms,
-    connect: 0.75 * ms,
-    redis: 1.25 * ms,
-    master: 0.3 * ms,
-    ids: 1.25 * ms,
-    audit: 1.5 * ms,
-    member: ms,
-    ensemble: 5 * ms,
-  }
+/** The same design or config with every part, in which those without an effect have their neutral choices. */
+export function effective<Given extends GivenDesign>(given: Given): Given & Design {
+  const idle = Object.entries(appliesIn).filter(([, applies]) => !applies(given))
+  const reset = idle.map(([part]) => [part, neutral[part as keyof typeof appliesIn]])
+  return { ...optionalParts, ...given, ...Object.fromEntries(reset) }
 }
 
 /** Whether a coordinator decides the transactions. */
 export function hasCoordinator(tx: Design['tx']): tx is 'xa' | 'at' | 'tcc' {
-  return tx !== 'none' && tx !== 'saga'
+  return tx === 'xa' || tx === 'at' || tx === 'tcc'
+}
+
+/** Whether a way to take from the stock works in three databases, whose rows have no versions and are never negative. */
+export function worksAcrossDatabases(
+  stock: Design['stock'],
+): stock is 'read-then-write' | 'conditional' {
+  return stock === 'read-then-write' || stock === 'conditional'
 }
 
 /** The first choice that means nothing beside the others. */
-export function conflictIn({ stock, lock, fence, tx, log }: Design): Conflict | undefined {
-  const conflict = (setting: 'fence' | 'log', code: string, text: string): Conflict => ({
+export function conflictIn(given: GivenDesign): Conflict | undefined {
+  const { stock, lock, fence, tx, log, perBuyer, queue } = effective(given)
+  const conflict = (setting: keyof Design, fallback: SettingValue, code: keyof typeof reasons) => ({
     setting,
-    fallback: setting === 'fence' ? false : 'disk',
-    why: worded(`conflict.${code}`, text),
+    fallback,
+    why: worded(`conflict.${code}`, reasons[code]),
   })
-  if (fence && lock === 'none')
-    return conflict('fence', 'no-lock', 'Without a lock there is no token to check')
-  if (fence && stock === 'conditional')
-    return conflict('fence', 'conditional', 'A conditional update is right whoever holds the lock')
-  if (log === 'raft' && tx === 'none')
-    return conflict('log', 'no-tx', 'Without a transaction there is no decision to log')
-  if (log === 'raft' && tx === 'saga')
-    return conflict('log', 'saga', 'The saga engine keeps its log on a disk or in SQL, not in Raft')
+  if (tx !== 'local' && !worksAcrossDatabases(stock))
+    return conflict('stock', 'conditional', 'one-database')
+  if (tx !== 'local' && perBuyer === 'lookup')
+    return conflict('perBuyer', 'unique-key', 'one-database')
+  if (queue !== 'none' && perBuyer === 'any') return conflict('perBuyer', 'unique-key', 'queue')
+  if (fence && lock === 'none') return conflict('fence', false, 'no-lock')
+  if (fence && lock === 'synchronized') return conflict('fence', false, 'no-token')
+  if (fence && stock === 'conditional') return conflict('fence', false, 'conditional')
+  if (log === 'raft' && tx === 'none') return conflict('log', 'disk', 'no-tx')
+  if (log === 'raft' && tx === 'saga') return conflict('log', 'disk', 'saga')
   return undefined
 }
+
+const reasons = {
+  'one-database': 'The shop has this only with one database and a local transaction',
+  queue: 'A buyer polls for their one order, so a queue needs that limit',
+  'no-lock': 'Without a lock there is no token to check',
+  'no-token': 'A lock inside one process issues no token',
+  conditional: 'A conditional update is right whoever holds the lock',
+  'no-tx': 'Without a transaction there is no decision to log',
+  saga: 'The saga engine keeps its log on a disk or in SQL, not in Raft',
+} as const

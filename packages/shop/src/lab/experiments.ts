@@ -1,6 +1,16 @@
+import { counterAndQueue, oneOrder, unlockBeforeCommit } from './experiments/one-database.ts'
 import type { Lesson } from './experiments/steady.ts'
-import { stock } from './experiments/stock.ts'
+import { fenced, locked, lockLost, oversold } from './experiments/stock.ts'
 import { transactions } from './experiments/transactions.ts'
 
-/** Six lessons. Each repairs the design of the one before, and has a knob for the repair. */
-export const experiments: readonly Lesson[] = [...stock, ...transactions]
+/** Each lesson repairs the design of one before it, and has a knob for the repair. */
+export const experiments: readonly Lesson[] = [
+  oversold,
+  locked,
+  unlockBeforeCommit,
+  lockLost,
+  fenced,
+  oneOrder,
+  counterAndQueue,
+  ...transactions,
+]

@@ -1,13 +1,24 @@
 /** What goes wrong in a sale. Each failure strikes while items are left, at the moment at which it hurts most. */
-import type { Milliseconds, TimedFault } from '@lockstep/process'
-import type { Failure, FaultProfile, Scenario } from '@lockstep/sim'
+import type { Milliseconds, NodeId, TimedFault } from '@lockstep/process'
+import type { Failure, FaultProfile } from '@lockstep/sim'
 import { defaultFaultWeights } from '@lockstep/sim/internal'
-import type { ShopOp } from './work.ts'
+import type { ShopConfig } from './config.ts'
 import { tableNames } from './database.ts'
-import { hasCoordinator, type ShopConfig } from './design.ts'
-import { raftIds, redisLayoutOf, usesOfRaft, zookeeperIds } from './servers.ts'
-
-type Sale = Scenario<ShopConfig, ShopOp> & { readonly config: ShopConfig }
+import { type Design, effective } from './design.ts'
+import { arrivalOf, type PlannedSale, soldOutMs, turnOf } from './schedule.ts'
+import {
+  counterId,
+  databaseId,
+  mastersOf,
+  orderIds,
+  queueServerOf,
+  raftIds,
+  redisId,
+  redisLayoutOf,
+  usesOfRaft,
+  zookeeperIds,
+} from './servers.ts'
+import type { ShopOp } from './work.ts'
 
 /** Every kind of fault, on every group. */
 export const randomFaults: FaultProfile = {
@@ -16,87 +27,189 @@ export const randomFaults: FaultProfile = {
   settings: false,
 }
 
-const outageMs: Milliseconds = 2_000
+/** Longer than the lease of a decision log under the default settings, so that a peer takes over. */
+const outageMs: Milliseconds = 1_500
+const restartMs: Milliseconds = 10
 
-/** While the first third of the items is sold, and elsewhere for each seed. */
-function startOf({ load, seed, config }: Sale): Milliseconds {
-  const {
-    fromMs = 0,
-    clients = 1,
-    thinkMs = 40,
-    perSecond = (1_000 * clients) / thinkMs,
-  } = load ?? {}
-  const thirdMs = Math.min(700, (1_000 * Math.floor(config.items / 3)) / perSecond)
-  return fromMs + Math.floor((thirdMs * (50 + ((seed * 11) % 50))) / 100)
+/** When one of the first buyers comes, and another one for each seed. */
+function startOf(sale: PlannedSale): Milliseconds {
+  return arrivalOf(sale, Math.min(sale.config.items, 3 + (sale.seed % 3)))
 }
 
-/** The order service that has the most to lose. */
-function busiest({ config }: Sale): string {
-  return hasCoordinator(config.tx) ? '@committer' : '@payer'
+/** An order service at one of its worst moments. The seeds take turns. */
+function busiest({ config, seed }: PlannedSale): string {
+  const { tx, queue } = effective(config)
+  if (tx === 'none' || tx === 'saga') return '@payer'
+  const moments = ['@payer', '@committer', ...(queue === 'none' ? [] : ['@counting'])]
+  return moments[seed % moments.length] ?? '@payer'
 }
 
-function leadersOf({ config }: Sale): readonly string[] {
-  return [
-    ...(redisLayoutOf(config) === undefined ? [] : ['@redis-leader']),
-    ...(config.lock === 'zookeeper' ? ['@zookeeper-leader'] : []),
-    ...(usesOfRaft(config).length > 0 ? ['@raft-leader'] : []),
-  ]
+function readsFirst({ stock }: Design): boolean {
+  return stock !== 'conditional' && stock !== 'unchecked'
+}
+
+/** Two such orders under one lost lock do harm only if they compete for the last item. */
+function breaksAtLastItem({ stock, lock }: Design): boolean {
+  return stock === 'check-then-decrement' && lock !== 'none'
 }
 
 /** Longer than the lock lasts, and if possible shorter than a transaction. */
-function pause(sale: Sale): readonly TimedFault[] {
-  const { stock, ttlMs } = sale.config
-  const node = stock === 'conditional' ? '@payer' : '@reader'
-  return [{ do: 'pause', node, at: startOf(sale), for: ttlMs + 350 }]
+function pause(sale: PlannedSale): readonly TimedFault[] {
+  const config = effective(sale.config)
+  const at = startOf(sale)
+  const othersMs = breaksAtLastItem(config) ? Math.max(0, soldOutMs(sale) - at) : 0
+  const node = readsFirst(config) ? '@reader' : '@payer'
+  return [{ do: 'pause', node, at, for: config.ttlMs + 350 + othersMs }]
 }
 
-/** An order service loses the databases and the lock's servers, while buyers still reach it. */
-function partition(sale: Sale): readonly TimedFault[] {
-  const { config } = sale
+/** The service stays down until a peer has taken over. On some seeds it is back while the sale still goes on. */
+function crash(sale: PlannedSale): readonly TimedFault[] {
+  const downMs = sale.seed % 4 < 2 ? outageMs : restartMs
+  return [{ do: 'crash', node: busiest(sale), at: startOf(sale), for: downMs }]
+}
+
+/** The Redis servers beside those of the lock. */
+function otherRedisOf({ ids, queue }: Design): readonly NodeId[] {
+  return [
+    ...(ids === 'redis' || ids === 'plain-redis' ? [counterId] : []),
+    ...(queue === 'none' ? [] : [redisId]),
+  ]
+}
+
+/** The groups that have a leader or a master, each with its other servers. */
+function leadersOf(design: Design): readonly (readonly [leader: string, readonly NodeId[]])[] {
+  const layout = redisLayoutOf(design)
+  const replicas = layout?.topology === 'sentinel' ? [layout.servers[1], layout.sentinel] : []
+  return [
+    ...(layout === undefined ? [] : [['@redis-leader', replicas] as const]),
+    ...(design.lock === 'zookeeper' ? [['@zookeeper-leader', zookeeperIds] as const] : []),
+    ...(usesOfRaft(design).length > 0 ? [['@raft-leader', raftIds] as const] : []),
+    ...otherRedisOf(design).map((id) => [id, []] as const),
+  ]
+}
+
+/**
+ * The leaders crash. On every other seed, those that have followers are instead cut off together with one order
+ * service, and still believe that they lead.
+ */
+function failover(sale: PlannedSale): readonly TimedFault[] | undefined {
+  const leaders = leadersOf(effective(sale.config))
+  if (leaders.length === 0) return undefined
+  const time = { at: startOf(sale), for: outageMs }
+  const services = orderIds(sale.nodes).slice(1)
+  return leaders.map(([leader, others]) =>
+    sale.seed % 2 === 0 && others.length > 0
+      ? { do: 'partition', groups: [[leader], [...others, ...services]], ...time }
+      : { do: 'crash', node: leader, ...time },
+  )
+}
+
+/**
+ * Strikes the servers of a lock while its holder is slow between its read and its write. That delay is well within
+ * the lock's time, so it does no harm by itself.
+ */
+function underSlowHolder(
+  sale: PlannedSale,
+  servers: readonly string[],
+  strike: (node: string, at: Milliseconds) => TimedFault,
+): readonly TimedFault[] {
+  const config = effective(sale.config)
+  const delay = { do: 'pause', for: config.ttlMs / 2 } as const
+  if (breaksAtLastItem(config) && mastersOf(redisLayoutOf(config)).length === 1) {
+    const at = Math.max(0, turnOf(sale, config.items) - 200)
+    return [{ ...delay, node: '@last-reader', at }, strike('@last-lock', at)]
+  }
+  const at = startOf(sale)
+  const node = readsFirst(config) ? '@reader' : '@payer'
+  return [{ ...delay, node, at }, ...servers.map((server) => strike(server, at + 40))]
+}
+
+/** Every Redis restarts at once, with what its settings have kept. */
+function restart(sale: PlannedSale): readonly TimedFault[] | undefined {
+  const config = effective(sale.config)
+  const reboot = (node: string, at: Milliseconds): TimedFault => ({
+    do: 'crash',
+    node,
+    at,
+    for: restartMs,
+  })
+  const ofLock = mastersOf(redisLayoutOf(config))
+  const faults = [
+    ...(ofLock.length === 0 ? [] : underSlowHolder(sale, ofLock, reboot)),
+    // By then the orders that have just come are in the queue.
+    ...otherRedisOf(config).map((node) => reboot(node, startOf(sale) + 6)),
+  ]
+  return faults.length === 0 ? undefined : faults
+}
+
+/** The clock of a service jumps back, and those of the leaders forward, past the end of a lock. */
+function clocks(sale: PlannedSale): readonly TimedFault[] {
+  const config = effective(sale.config)
+  const jump = Math.max(5_000, 2 * config.ttlMs)
+  const forward = (node: string, at: Milliseconds): TimedFault => ({ do: 'clock', node, at, jump })
+  const leaders = leadersOf(config).map(([leader]) => leader)
+  return [
+    { do: 'clock', node: '@payer', at: startOf(sale), jump: -1_000 },
+    ...(config.lock === 'none'
+      ? leaders.map((node) => forward(node, startOf(sale)))
+      : underSlowHolder(sale, leaders, forward)),
+  ]
+}
+
+/** An order service loses the databases and the servers of its lock or queue, while buyers still reach it. */
+function partition(sale: PlannedSale): readonly TimedFault[] {
+  const config = effective(sale.config)
   const layout = redisLayoutOf(config)
-  const servers = [
-    ...tableNames,
+  const queue = queueServerOf(config)
+  const servers = new Set([
+    ...(config.tx === 'local' ? [databaseId] : tableNames),
     ...(config.lock === 'zookeeper' ? zookeeperIds : []),
     ...(usesOfRaft(config).length > 0 ? raftIds : []),
-    ...(layout?.topology === 'single' ? [layout.server] : []),
+    ...mastersOf(layout),
     ...(layout?.topology === 'sentinel' ? [...layout.servers, layout.sentinel] : []),
-    ...(layout?.topology === 'redlock' ? layout.masters : []),
-  ]
-  return [{ do: 'partition', groups: [['@payer'], servers], at: startOf(sale), for: outageMs }]
+    ...(queue === undefined ? [] : [redisId, queue]),
+  ])
+  const groups = [[busiest(sale)], [...servers]]
+  return [{ do: 'partition', groups, at: startOf(sale), for: outageMs }]
+}
+
+/** A script names its buyers, so only in other work can some of them click twice. */
+function hasDrawnBuyers({ load, work }: PlannedSale): boolean {
+  return load !== undefined || !('script' in work)
 }
 
 export const failures: readonly Failure<ShopConfig, ShopOp>[] = [
   { name: 'nothing', label: 'Nothing', faults: () => [] },
+  {
+    name: 'double-click',
+    label: 'Double click',
+    faults: (sale) =>
+      hasDrawnBuyers(sale) && effective(sale.config).perBuyer !== 'any' ? [] : undefined,
+    config: () => ({ doubleClickEvery: 3 }),
+  },
+  {
+    name: 'payment',
+    label: 'Payment fails',
+    faults: () => [],
+    config: (sale) => ({ emptyEvery: hasDrawnBuyers(sale) ? 3 : 1 }),
+  },
   { name: 'pause', label: 'GC pause', faults: pause },
-  {
-    name: 'leader',
-    label: 'Leader crashes',
-    faults: (sale) => {
-      const leaders = leadersOf(sale)
-      if (leaders.length === 0) return undefined
-      return leaders.map((node) => ({ do: 'crash', node, at: startOf(sale), for: outageMs }))
-    },
-  },
-  { name: 'partition', label: 'Partition', faults: partition },
-  {
-    name: 'clock',
-    label: 'Clocks jump',
-    faults: (sale) => [
-      { do: 'clock', node: '@payer', at: startOf(sale), jump: -1_000 },
-      ...leadersOf(sale).map(
-        (node) => ({ do: 'clock', node, at: startOf(sale), jump: 5_000 }) as const,
-      ),
-    ],
-  },
   {
     name: 'crash',
     label: 'Service crashes',
-    faults: (sale) => [{ do: 'crash', node: busiest(sale), at: startOf(sale), for: outageMs }],
+    faults: crash,
   },
+  { name: 'redis', label: 'Redis restarts', faults: restart },
+  { name: 'leader', label: 'Leader fails', faults: failover },
+  { name: 'partition', label: 'Partition', faults: partition },
+  { name: 'clock', label: 'Clocks jump', faults: clocks },
   {
     name: 'disk',
     label: 'Service loses its disk',
-    faults: (sale) => [{ do: 'lose-disk', node: busiest(sale), at: startOf(sale), for: outageMs }],
+    faults: (sale) =>
+      sale.config.tx === 'local'
+        ? undefined
+        : [{ do: 'lose-disk', node: busiest(sale), at: startOf(sale), for: outageMs }],
   },
   { name: 'random', label: 'Random', faults: () => randomFaults },
 ]

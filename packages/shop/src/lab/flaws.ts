@@ -1,5 +1,6 @@
 import { type NodeId, worded } from '@lockstep/process'
 import { type Flaw, ScenarioError } from '@lockstep/sim'
+import type { Answer, Reason } from '../order.ts'
 import { type FenceRules, soundFence } from './database.ts'
 import { type Design, hasCoordinator } from './design.ts'
 import { type ServiceRules, soundService } from './order-node.ts'
@@ -54,6 +55,19 @@ function powerFailure(
     },
     faults: members.map((node) => ({ do: 'crash', node, at: 8_040, for: 10 })),
     healMs: 9_000,
+  }
+}
+
+/** A service that refuses every order once it has refused `count` of them for one reason. */
+function failingAfter(count: number, seen: Reason, reason: Reason): ServiceRules['placing'] {
+  return (place) => {
+    let times = 0
+    return async (purchase): Promise<Answer> => {
+      if (times >= count) return { is: 'refused', order: `${purchase.request}/${times++}`, reason }
+      const answer = await place(purchase)
+      if (answer.is === 'refused' && answer.reason === seen) times++
+      return answer
+    }
   }
 }
 
@@ -112,6 +126,21 @@ export const flaws: readonly ShopFlaw[] = [
         workMs: 80,
       },
     },
+  },
+  {
+    name: 'sold-out-flag',
+    text: 'A service that has once seen no item left answers ‘sold out’ from memory, also after a rollback.',
+    service: { placing: failingAfter(1, 'sold-out', 'sold-out') },
+    where: {
+      config: { ...plain, tx: 'tcc', items: 8, emptyEvery: 2 },
+      work: { clients: 12, operations: 42, thinkMs: 30, timeoutMs: 4_000 },
+    },
+  },
+  {
+    name: 'rollback-leaks-connection',
+    text: 'A failed payment never returns its connection, so the pool of five runs dry.',
+    service: { placing: failingAfter(5, 'no-money', 'unavailable') },
+    where: { config: { ...plain, tx: 'saga', items: 30, emptyEvery: 2 } },
   },
   {
     name: 'zookeeper-acks-from-memory',

@@ -1,78 +1,67 @@
-import type { Form, SettingDeclaration } from '@lockstep/sim'
-import type { ShopOp, ShopValue } from './work.ts'
-import { conflictIn, type ShopConfig } from './design.ts'
+import type { Form } from '@lockstep/sim'
+import type { ShopConfig } from './config.ts'
+import { conflictIn, effective } from './design.ts'
 import { failures } from './failures.ts'
-
-const parts: readonly SettingDeclaration<ShopConfig>[] = [
-  {
-    name: 'ids',
-    label: 'Order ids',
-    choices: {
-      uuid: 'UUID',
-      database: 'Database',
-      redis: 'Redis INCR',
-      snowflake: 'Snowflake',
-      leaf: 'Leaf',
-    },
-  },
-  {
-    name: 'stock',
-    label: 'Taking from the stock',
-    isCompared: true,
-    choices: { 'read-then-write': 'Read, then write', conditional: 'UPDATE … WHERE n > 0' },
-  },
-  {
-    name: 'lock',
-    label: 'Lock on the item',
-    isCompared: true,
-    choices: {
-      none: 'None',
-      redis: 'Redis',
-      sentinel: 'Sentinel',
-      redlock: 'RedLock',
-      zookeeper: 'ZooKeeper',
-      etcd: 'etcd',
-    },
-  },
-  {
-    name: 'fence',
-    label: 'Fencing token',
-    isCompared: true,
-    choices: { true: 'Checked', false: 'Ignored' },
-  },
-  {
-    name: 'tx',
-    label: 'Transaction',
-    choices: { none: 'None', xa: 'XA', at: 'AT', tcc: 'TCC', saga: 'Saga' },
-  },
-  { name: 'log', label: 'Decision log', choices: { disk: 'One disk', raft: 'Raft' } },
-]
+import { namedDesigns } from './named-designs.ts'
+import { parts } from './parts.ts'
+import { undrawnRoles } from './roles.ts'
+import { soldOutMs } from './schedule.ts'
+import { nthClick, type ShopOp, type ShopValue } from './work.ts'
 
 const answers: Partial<Record<ShopValue['type'], string>> = {
   placed: 'order placed',
   'sold-out': 'sold out',
   'no-money': 'insufficient funds',
+  duplicate: 'already ordered',
 }
 
-const hasLock = ({ lock }: ShopConfig): boolean => lock !== 'none'
+const hasLock = (config: ShopConfig): boolean => effective(config).lock !== 'none'
+
+/** A commit syncs the redo log and the binlog, and so outlasts a round trip. */
+const commits = { disk: { syncMinMs: 3, syncSpreadMs: 1 } } as const
 
 /** The new experiment: buyers arrive at 25 a second for eight seconds. */
 export const form: Form<ShopConfig, ShopOp, ShopValue> = {
   name: 'The shop',
-  note: 'About 200 buyers want 50 items. Choose each part, then break it. The parts are Lockstep’s own code with short timeouts, so their outages are not those of the real servers.',
+  note: 'About 200 buyers want 50 items. Start from a design, change its parts, and break it. The parts are Lockstep’s own code with short timeouts, so their outages are not those of the real servers.',
   blank: {
     load: { clients: 20, fromMs: 1_000, perSecond: 25 },
     work: { script: [], timeoutMs: 4_000 },
     healMs: 9_000,
     quietMs: 1_000,
   },
-  short: { load: { clients: 20, fromMs: 1_000, perSecond: 25 }, healMs: 3_800 },
+  designs: namedDesigns,
+  opening: {
+    scenario: { load: { clients: 20, fromMs: 1_000, perSecond: 25, burst: 3 }, ...commits },
+    atMs: 2_000,
+  },
+  short: {
+    config: { items: 12 },
+    load: { clients: 4, fromMs: 1_000, perSecond: 16, burst: 3 },
+    ...commits,
+    healMs: 2_000,
+    quietMs: 100,
+  },
+  neededMs: soldOutMs,
+  throughput: {
+    label: 'Orders taken per second',
+    mark: 'took an order',
+    scenario: {
+      config: { items: 1_000, accounts: 1_000 },
+      load: { clients: 4, fromMs: 1_500, perSecond: 1_000 },
+      healMs: 1_900,
+    },
+  },
   settings: [
     ...parts.map((part) => ({ ...part, isPart: true })),
     { name: 'nodes', label: 'Order services', isServers: true, values: [1, 2, 4] },
     { name: 'items', label: 'Items on sale' },
     { name: 'workMs', label: 'Risk check' },
-    { name: 'ttlMs', label: 'TTL of the lock', applies: hasLock },
+    {
+      name: 'ttlMs',
+      label: 'TTL of the lock',
+      applies: (config) => hasLock(config) && config.lock !== 'synchronized',
+    },
     { name: 'waitMs', label: 'Longest wait for the lock', applies: hasLock },
     { name: 'timeoutMs', label: 'Transaction timeout', applies: ({ tx }) => tx !== 'none' },
     { name: 'requestTimeoutMs', label: 'Timeout of a request between servers', isRare: true },
@@ -80,7 +69,7 @@ export const form: Form<ShopConfig, ShopOp, ShopValue> = {
       name: 'downAfterMs',
       label: 'Silence after which Sentinel fails over',
       isRare: true,
-      applies: ({ lock }) => lock === 'sentinel',
+      applies: (config) => effective(config).lock === 'sentinel',
     },
     {
       name: 'electionTimeoutMs',
@@ -89,6 +78,7 @@ export const form: Form<ShopConfig, ShopOp, ShopValue> = {
     },
     { name: 'accounts', label: 'Accounts', isRare: true },
     { name: 'emptyEvery', label: 'Every nth account is empty', isRare: true },
+    { name: 'doubleClickEvery', label: 'Every nth buyer clicks twice', isRare: true },
     { name: 'losesDisks', label: 'Random faults destroy the services’ disks', isRare: true },
   ],
   conflictIn,
@@ -98,18 +88,28 @@ export const form: Form<ShopConfig, ShopOp, ShopValue> = {
     'order-steps',
     'sale-steps',
     'checkout',
+    'local/local-checkout',
+    'local/local-steps',
+    'queue/queued-service',
+    'queue/admission',
+    'queue/order-queue',
+    'queue/consumer',
     'order',
     'tables',
     'shop-context',
   ].map((name) => `packages/shop/src/${name}.ts`),
   load: {
     mix: {},
-    operation: ({ index }, { accounts }) => ({ type: 'buy', buyer: (index % accounts) + 1 }),
+    operation: ({ index }, config) => nthClick(index, config),
   },
   overlaps: true,
+  undrawnRoles,
   answerOf: ({ type }) => answers[type],
+  timedAnswer: 'order placed',
   safeguards: [
     { mark: 'refused an old token', text: 'the database refused a stale fencing token' },
+    { mark: 'refused a second order', text: 'the unique key refused a buyer’s second order' },
+    { mark: 'corrected the counter', text: 'the counter was corrected from the stock' },
     { mark: 'lost the lock', text: 'a holder noticed that its lease had expired' },
     { mark: 'took over a log', text: 'a service took over the transactions of a silent one' },
     { mark: 'cancelled nothing', text: 'the fence allowed an empty rollback' },

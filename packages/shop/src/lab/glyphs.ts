@@ -2,6 +2,8 @@ import type { Fact, Message } from '@lockstep/process'
 import type { Glyph } from '@lockstep/sim'
 import { glyphOf, quietGlyph } from '@lockstep/sim/internal'
 import type { Answer } from '../order.ts'
+import type { RedisReply } from '../queue/redis.ts'
+import type { SqlError, Statement } from './local/messages.ts'
 
 /** The fields that labels show. */
 interface Fields {
@@ -11,9 +13,38 @@ interface Fields {
   readonly balance: number
   readonly answer: Answer
   readonly fact?: Fact
+  readonly statement: Statement
+  readonly rows: number
+  readonly error: SqlError
+  readonly words: readonly string[]
+  readonly to: string
+  readonly reply: RedisReply
 }
 
-const statement = ({ count, amount }: Fields): Glyph =>
+function sql({ statement }: Fields): Glyph {
+  if (statement.is === 'set') return glyphOf('square', `SET ${statement.count}`)
+  if (statement.is === 'debit') return glyphOf('square', { say: 'ask-debit', n: statement.amount })
+  if (statement.is === 'decrement') return glyphOf('square', { say: 'ask-decrement' })
+  if (statement.is === 'insert') return glyphOf('square', 'INSERT')
+  return glyphOf('square', statement.is === 'select for update' ? 'FOR UPDATE' : 'SELECT')
+}
+
+/** The commands of the consumers' waiting, of polls, and of reconciliation. */
+const routineCommands: readonly string[] = ['XREADGROUP', 'SISMEMBER', 'XLEN', 'SET']
+
+function command({ words: [name = '', script = ''] }: Fields): Glyph {
+  if (routineCommands.includes(name)) return quietGlyph('dot', name)
+  return script.includes('XACK') ? glyphOf('diamond', 'XACK') : glyphOf('square', name)
+}
+
+function commandReply({ to, reply }: Fields): Glyph {
+  const hasEntry = to === 'XREADGROUP' && JSON.stringify(reply).includes('buyer')
+  if (hasEntry) return glyphOf('square', { say: 'short-delivery' })
+  if (routineCommands.includes(to)) return quietGlyph('dot', { say: 'short-reply' })
+  return glyphOf('square', String(reply))
+}
+
+const change = ({ count, amount }: Fields): Glyph =>
   glyphOf('square', count === undefined ? { say: statements(amount), n: -amount } : `SET ${count}`)
 
 function statements(amount: number): string {
@@ -39,11 +70,25 @@ const glyphs = new Map<string, (fields: Fields) => Glyph>([
   ['Audit', routine('ask-audit')],
   ['Contents', routine('short-audited')],
   ['Workload', routine('short-audited')],
+  ['Tables', routine('short-audited')],
+  ['Keys', routine('short-audited')],
+  ['Poll', routine('ask-poll')],
+  ['Standing', () => quietGlyph('dot', 'SELECT')],
+  ['Stands', routine('short-reply')],
+  ['Sql', sql],
+  [
+    'Rows',
+    ({ count, rows }) =>
+      glyphOf('square', count === undefined ? { say: 'short-rows', n: rows } : `${count}`),
+  ],
+  ['SqlError', ({ error }) => glyphOf('disc', { say: `error-${error}` })],
+  ['Command', command],
+  ['CommandReply', commandReply],
   ['Read', () => glyphOf('square', 'SELECT')],
   ['Statement', ({ balance }) => glyphOf('square', `${balance}`)],
-  ['Change', statement],
-  ['Try', statement],
-  ['Move', statement],
+  ['Change', change],
+  ['Try', change],
+  ['Move', change],
   ['Changed', done],
   ['Tried', done],
   ['Moved', done],
@@ -63,7 +108,7 @@ const glyphs = new Map<string, (fields: Fields) => Glyph>([
   ],
 ])
 
-/** How a message of a buyer or to a database is drawn. Connections, recovery scans and audits are routine. */
+/** How a message of a buyer or to a database is drawn. Connections, polls, recovery scans and audits are routine. */
 export function glyph(message: Message): Glyph {
   return glyphs.get(message.type)?.(message as Message & Fields) ?? quietGlyph('dot', message.type)
 }

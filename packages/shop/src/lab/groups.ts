@@ -1,21 +1,27 @@
 /** The architecture of a design: the order services, their databases, and only the servers that its parts need. */
 import { counterRedisGroup, idDatabaseGroup } from '@lockstep/idgen/lab'
 import { redisGroup } from '@lockstep/lock/lab'
-import type { Context } from '@lockstep/process'
+import type { Build, Context, NodeId } from '@lockstep/process'
 import { raftGroup } from '@lockstep/raft/lab'
-import type { Group, ResolvedScenario } from '@lockstep/sim'
+import type { Group, Label, ResolvedScenario } from '@lockstep/sim'
 import { treeGroup } from '@lockstep/zab/tree-lab'
 import type { ShopOp } from './work.ts'
-import { Database, tableNames } from './database.ts'
-import type { ShopConfig } from './design.ts'
+import type { Config, ShopConfig } from './config.ts'
+import { openDatabase, tableNames } from './database.ts'
+import { effective } from './design.ts'
 import { checkFlaws, rulesWith, type ShopRules } from './flaws.ts'
 import { lessonOn } from './lessons-on.ts'
+import { OneDatabase } from './local/database.ts'
 import { OrderNode } from './order-node.ts'
+import { type RedisUse, SaleRedis } from './redis/sale-redis.ts'
 import {
+  brokerId,
   counterId,
+  databaseId,
   idDatabaseId,
   orderIds,
   raftIds,
+  redisId,
   redisLayoutOf,
   segmentSize,
   usesOfRaft,
@@ -24,31 +30,18 @@ import {
 
 export function groups({
   nodes: count,
-  config,
+  config: given,
   flaws,
 }: ResolvedScenario<ShopConfig, ShopOp>): readonly Group[] {
+  const config = effective(given)
   checkFlaws(flaws, config)
   const rules = rulesWith(flaws)
   const nodes = orderIds(count)
-  const tables = tableNames.map(
-    (name): Group => ({
-      name,
-      title: { say: `table-${name}` },
-      lesson: lessonOn(config.tx === 'none' ? config.stock : config.tx),
-      pictures: ['lanes', 'boxes'],
-      servers: [
-        {
-          id: name,
-          is: 'service',
-          build: (context: Context) => new Database(context, name, config, rules.fence),
-        },
-      ],
-    }),
-  )
   const called = [
     ...idGroups(config),
     ...lockGroups(config, rules),
-    ...tables,
+    ...queueGroups(config),
+    ...databaseGroups(config, rules),
     ...raftGroups(config, rules),
   ]
   const build = (context: Context): OrderNode =>
@@ -63,8 +56,46 @@ export function groups({
   return [service, ...called]
 }
 
-function idGroups({ ids }: ShopConfig): readonly Group[] {
+/** A group of one server, whose id is the group's name. */
+function single(id: NodeId, title: Label, lesson: string, build: Build): Group {
+  return {
+    name: id,
+    title,
+    lesson,
+    pictures: ['lanes', 'boxes'],
+    servers: [{ id, is: 'service', build }],
+  }
+}
+
+function databaseGroups(config: Config, rules: ShopRules): readonly Group[] {
+  const { tx, stock } = config
+  const lesson = lessonOn(tx === 'none' || tx === 'local' ? stock : tx)
+  if (tx === 'local') {
+    const build: Build = (context) => new OneDatabase(context, config)
+    return [single(databaseId, { say: 'group-database' }, lesson, build)]
+  }
+  return tableNames.map((name) =>
+    single(name, { say: `table-${name}` }, lesson, (context) =>
+      openDatabase(context, name, config, rules.fence),
+    ),
+  )
+}
+
+function queueGroups({ queue, items }: Config): readonly Group[] {
+  const group = (id: NodeId, title: Label, use: RedisUse): Group =>
+    single(id, title, lessonOn('queue'), (context) => new SaleRedis(context, use, items))
+  if (queue === 'none') return []
+  if (queue === 'stream') return [group(redisId, 'Redis', 'counter and stream')]
+  return [group(redisId, 'Redis', 'counter'), group(brokerId, { say: 'group-broker' }, 'broker')]
+}
+
+function idGroups({ ids }: Config): readonly Group[] {
   if (ids === 'uuid' || ids === 'snowflake') return []
+  if (ids === 'plain-redis') {
+    const build: Build = (context) => new SaleRedis(context, 'ids', 0)
+    const group = single(counterId, 'Redis', lessonOn('ids plain-redis'), build)
+    return [{ ...group, note: { say: 'use-counter' } }]
+  }
   const database = {
     ...idDatabaseGroup({
       name: 'ids',
@@ -81,7 +112,7 @@ function idGroups({ ids }: ShopConfig): readonly Group[] {
   ]
 }
 
-function lockGroups(config: ShopConfig, { zab: flaws }: ShopRules): readonly Group[] {
+function lockGroups(config: Config, { zab: flaws }: ShopRules): readonly Group[] {
   const note = { say: 'use-lock' }
   const { electionTimeoutMs: syncLimitMs } = config
   if (config.lock === 'zookeeper')
@@ -104,7 +135,7 @@ function lockGroups(config: ShopConfig, { zab: flaws }: ShopRules): readonly Gro
     : [{ ...redisGroup({ name: 'redis', layout, ...(downAfterMs && { downAfterMs }) }), note }]
 }
 
-function raftGroups(config: ShopConfig, { raft: flaws }: ShopRules): readonly Group[] {
+function raftGroups(config: Config, { raft: flaws }: ShopRules): readonly Group[] {
   const uses = usesOfRaft(config).map((use) => ({ say: `use-${use}` }))
   if (uses.length === 0) return []
   const { electionTimeoutMs: ms } = config

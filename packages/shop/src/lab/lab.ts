@@ -4,6 +4,7 @@ import { raftLab } from '@lockstep/raft/lab'
 import { composeLab, type Lab, paced } from '@lockstep/sim'
 import { treeLab } from '@lockstep/zab/tree-lab'
 import { longestOrderMs } from './audit.ts'
+import { configSchema, type ShopConfig, shopConfig, timeoutsOf } from './config.ts'
 import {
   consoleExamples,
   generateWork,
@@ -14,7 +15,7 @@ import {
   type ShopOp,
   type ShopValue,
 } from './work.ts'
-import { choices, configSchema, type ShopConfig, shopConfig } from './design.ts'
+import { choices, effective } from './design.ts'
 import { english } from './english.ts'
 import { experiments } from './experiments.ts'
 import { randomFaults } from './failures.ts'
@@ -27,14 +28,22 @@ import { legend, name, summary } from './views.ts'
 import { requestName } from './messages.ts'
 import { marks, report, requestSpan } from './reports.ts'
 import { role, roles } from './roles.ts'
-import { judges, somebodyServed } from './judges.ts'
+import { isHarm, judges, somebodyServed } from './judges.ts'
 import { orderIds } from './servers.ts'
 import { settings } from './settings.ts'
+import { testOrderMs } from './test-order.ts'
 import { words } from './words.ts'
 
-export type { ShopConfig } from './design.ts'
+export type { ShopConfig } from './config.ts'
 
-/** A flash sale. Its settings choose the order ids, the lock, the transactions and their log. */
+/** The audit waits for a queue to drain, and is repeated around the test order. */
+function graceMs(config: ShopConfig): number {
+  const { queue, items, workMs } = effective(config)
+  const drainMs = queue === 'none' ? 0 : items * (workMs + timeoutsOf(config).database)
+  return 3 * longestOrderMs(config) + drainMs + testOrderMs(config)
+}
+
+/** A flash sale. Its settings choose the parts of its design, such as the lock, the queue and the transactions. */
 export const shopLab: Lab<ShopConfig, ShopOp, ShopValue> = composeLab({
   name: 'shop',
   title: 'The shop',
@@ -62,7 +71,7 @@ export const shopLab: Lab<ShopConfig, ShopOp, ShopValue> = composeLab({
   messagesPerOperationMax: 150,
   generate: generateWork,
   finalReads: () => [{ type: 'audit' }],
-  graceMs: (config) => 2 * longestOrderMs(config),
+  graceMs,
   client: paced(perform),
   roles,
   briefRoles: roles,
@@ -86,6 +95,7 @@ export const shopLab: Lab<ShopConfig, ShopOp, ShopValue> = composeLab({
     reportOperation,
     requestOf: (op, client) => (op.type === 'buy' ? requestName(client, op.buyer) : undefined),
     requestSpan,
+    isHarm,
   },
   // Real disks stall now and then, and a process needs a moment to come back.
   live: {

@@ -1,4 +1,4 @@
-import type { Message, NodeId, Reply } from '@lockstep/process'
+import type { Message, Milliseconds, NodeId, Reply } from '@lockstep/process'
 import type { Answer } from '../order.ts'
 
 /** A request. The caller's port assigns the ID. */
@@ -22,6 +22,13 @@ export interface Buy extends Request {
   readonly buyer: number
 }
 
+/** Asks what has become of a queued order. */
+export interface Poll extends Request {
+  readonly type: 'Poll'
+  readonly buyer: number
+  readonly order: string
+}
+
 export interface Answered extends Reply {
   readonly type: 'Answered'
   readonly answer: Answer
@@ -39,6 +46,7 @@ export interface Workload extends Reply {
 
 /** What the shop adds to a request of a bank. */
 export interface Details {
+  readonly request: string
   readonly buyer: number
   readonly order: string
   readonly token?: number
@@ -55,6 +63,12 @@ export interface Write {
   readonly after: number
 }
 
+/** An item that an order took from the stock, and that a rollback or a compensation returned. */
+export interface Returned extends Pick<Write, 'buyer' | 'order'> {
+  /** How long it was away; `null` if the database has restarted since it was taken. */
+  readonly heldMs: Milliseconds | null
+}
+
 /** A database's response to `Audit`. */
 export interface Contents extends Reply {
   readonly type: 'Contents'
@@ -62,6 +76,7 @@ export interface Contents extends Reply {
   readonly committed: readonly Write[]
   /** These hold a lock or a reservation. */
   readonly open: readonly Write[]
+  readonly returned: readonly Returned[]
 }
 
 /** The name of a purchase in traces. A client has one request at a time. */

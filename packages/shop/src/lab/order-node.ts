@@ -1,4 +1,5 @@
 /** Runs the order service's beans as a process. */
+import { type BeanDefinition, beanMethod } from '@lockstep/framework/ioc'
 import {
   type Context,
   type Message,
@@ -7,50 +8,49 @@ import {
   ProcessPort,
   type RecoveredState,
 } from '@lockstep/process'
-import { Coordinator, RecordedDecisions, type RecordStore, Sagas } from '@lockstep/tx'
-import { contextStore, shortSagaBackoff } from '@lockstep/tx/lab'
-import {
-  type Checkout,
-  coordinatedCheckout,
-  orderSaga,
-  plainCheckout,
-  sagaCheckout,
-} from '../checkout.ts'
-import type { Order } from '../order.ts'
+import { Checkout } from '../checkout.ts'
+import type { Answer, Purchase } from '../order.ts'
 import { OrderService } from '../order-service.ts'
-import type { OrderSteps, Parts } from '../order-steps.ts'
+import { OrderSteps, type Parts } from '../order-steps.ts'
+import { QueuedOrderService } from '../queue/queued-service.ts'
 import { shopContext } from '../shop-context.ts'
 import { type ActiveOrder, Activity, type RefusedOrder } from './activity.ts'
+import type { Config } from './config.ts'
 import { Connections } from './connections.ts'
-import { leaseMs, type ShopConfig } from './design.ts'
+import { worksAcrossDatabases } from './design.ts'
+import { type CoordinatorRules, GlobalCheckout } from './global-checkout.ts'
+import { consume, localBeans, reconcile } from './local/beans.ts'
+import { RemoteDatabase } from './local/remote-database.ts'
 import {
   type Answered,
   type Buy,
   type Connected,
+  type Poll,
   type Request,
   requestName,
   type Workload,
 } from './messages.ts'
-import { RemoteTables } from './remote-tables.ts'
-import { ReplicatedCoordinator } from './replicated-coordinator.ts'
+import { monitor } from './monitor.ts'
+import { RemoteTables, type StockObserver } from './remote-tables.ts'
+import { mastersOf, redisLayoutOf } from './servers.ts'
+
+type Place = (purchase: Purchase) => Promise<Answer>
 
 /** The service's obligations to the libraries. */
-export interface ServiceRules {
+export interface ServiceRules extends CoordinatorRules {
   ids(generator: Parts['ids'], clock: ProcessPort): Parts['ids']
-  /** When a decision on disk takes effect: once it is durable, or immediately. */
-  readonly whenToCommit: 'synced' | 'now'
-  /** The name of the coordinator. It must not depend on the incarnation. */
-  nameOf(node: NodeId, incarnation: number): string
+  placing(place: Place): Place
 }
 
 export const soundService: ServiceRules = {
   ids: (generator) => generator,
+  placing: (place) => place,
   whenToCommit: 'synced',
   nameOf: (node) => node,
 }
 
 export interface OrderNodeOptions {
-  readonly config: ShopConfig
+  readonly config: Config
   /** All order services. */
   readonly nodes: readonly NodeId[]
   readonly rules: ServiceRules
@@ -72,9 +72,10 @@ export class OrderNode implements Process {
   readonly #activity: Activity
   readonly #connections = new Set<number>()
   #nextConnection: number
-  #service: OrderService | undefined
-  #replicated: ReplicatedCoordinator | undefined
-  #sagas: Sagas | undefined
+  #keys = 0
+  #place: Place | undefined
+  #queued: QueuedOrderService | undefined
+  #global: GlobalCheckout | undefined
 
   constructor(context: Context, options: OrderNodeOptions) {
     this.#context = context
@@ -95,6 +96,7 @@ export class OrderNode implements Process {
     const { id: re } = message as Request
     if (message.type === 'Connect') this.#context.send(from, this.#connect(re))
     else if (message.type === 'Buy') void this.#onBuy(from, message as Buy)
+    else if (message.type === 'Poll') void this.#onPoll(from, message as Poll)
     else if (message.type === 'Audit') this.#onAudit(from, re)
     else this.#servers.received(from, message)
   }
@@ -119,86 +121,61 @@ export class OrderNode implements Process {
       isReady: this.#isReady,
       orders,
       locks: locks.map(({ token, signal }) => ({ token, isLost: signal.aborted })),
+      lockServer: mastersOf(redisLayoutOf(this.#options.config))[0] ?? null,
       placed,
       refused,
     }
   }
 
   get #isReady(): boolean {
-    return this.#service !== undefined && (this.#replicated?.isOpen ?? true)
+    return this.#place !== undefined && (this.#global?.isOpen ?? true)
   }
 
   async #refresh(saved: RecoveredState<unknown, unknown>): Promise<void> {
     const { config, rules } = this.#options
-    const { stock, fence, ttlMs, waitMs, workMs } = config
-    const locks = this.#servers.locks()
+    const { stock, lock, fence, ttlMs, waitMs, workMs } = config
+    const shared = this.#servers.locks()
+    const locks =
+      lock === 'synchronized'
+        ? monitor(this.#port, waitMs)
+        : shared && this.#activity.observed(shared)
     // Recovery must not wait for a worker id.
     const generator = this.#servers.ids().then((ids) => rules.ids(ids, this.#port))
     const parts: Parts = {
       ids: { next: async () => await (await generator).next() },
-      ...(locks && {
-        lock: {
-          locks: this.#activity.observed(locks),
-          options: { ttlMs, waitMs },
-          isFenced: fence,
-        },
-      }),
-      stock,
+      ...(locks && { lock: { locks, options: { ttlMs, waitMs }, isFenced: fence } }),
+      // `LocalSteps` takes the item in the other ways.
+      stock: worksAcrossDatabases(stock) ? stock : 'conditional',
       checkRisk: () => this.#port.sleep(workMs),
     }
-    const beans = shopContext(parts, (steps) => this.#checkout(steps, saved), this.#activity.trace)
+    const beans = shopContext(parts, this.#beansOfDesign(saved), this.#activity.trace)
     await Promise.all([beans.refresh(), generator])
-    this.#service = beans.getBean(OrderService)
+    const queued = config.queue === 'none' ? undefined : beans.getBean(QueuedOrderService)
+    const service = queued ?? beans.getBean(OrderService)
+    this.#place = rules.placing((purchase) => service.place(purchase))
+    this.#queued = queued
+    if (queued === undefined) return
+    void consume(this.#port, config, beans, this.#activity)
+    if (config.reconciles) void reconcile(this.#port, queued)
   }
 
-  async #checkout(steps: OrderSteps, saved: RecoveredState<unknown, unknown>): Promise<Checkout> {
-    const { config, rules } = this.#options
-    const { tx, log, timeoutMs } = config
-    const [context, clock] = [this.#context, this.#port]
-    const tables = new RemoteTables(clock, config, (order, count) =>
-      this.#activity.read(order, count),
-    )
-    const disk = <One, All>(): RecordStore<One, All> =>
-      contextStore(context, clock, saved, rules.whenToCommit)
-    if (tx === 'none') {
-      let statements = 0
-      return plainCheckout(
-        steps,
-        tables.plain(() => `${context.id}.${this.#instance}.${++statements}`),
-      )
-    }
-    const common = {
-      name: rules.nameOf(context.id, context.incarnation),
-      clock,
-      patienceMs: timeoutMs,
-    }
-    if (tx === 'saga') {
-      const saga = orderSaga(steps, tables.forSagas())
-      this.#sagas = new Sagas({ ...common, sagas: [saga], store: disk(), ...shortSagaBackoff() })
-      return sagaCheckout(this.#sagas, saga, { timeoutMs })
-    }
-    const observer = { decided: () => context.mark('decided') }
-    const options = {
-      ...common,
-      resources: tables.resources(tx),
-      recoverEveryMs: leaseMs(config) / 6,
-      observer,
-    }
-    if (log === 'disk') {
-      const coordinator = await Coordinator.open({ ...options, log: new RecordedDecisions(disk()) })
-      return coordinatedCheckout(steps, coordinator, timeoutMs)
-    }
-    const replicated = new ReplicatedCoordinator({
-      port: clock,
-      store: this.#servers.raft,
-      leaseMs: leaseMs(config),
-      coordinator: options,
-      tookOver: (peer) => context.mark('took over a log', { peer }),
+  #beansOfDesign(saved: RecoveredState<unknown, unknown>): readonly BeanDefinition[] {
+    const [context, port, { config }] = [this.#context, this.#port, this.#options]
+    const nextKey = (): string => `${context.id}.${this.#instance}.${++this.#keys}`
+    const observer: StockObserver = (order, count) => this.#activity.read(order, count)
+    if (config.tx === 'local')
+      return localBeans(port, config, new RemoteDatabase(port, config, nextKey, observer))
+    const global = new GlobalCheckout({
+      ...this.#options,
+      context,
+      port,
+      saved,
+      tables: new RemoteTables(port, config, observer),
+      raft: () => this.#servers.raft,
+      nextKey,
     })
-    this.#replicated = replicated
-    void replicated.lead(common.name)
-    for (const peer of this.#options.nodes) if (peer !== context.id) void replicated.standBy(peer)
-    return coordinatedCheckout(steps, replicated, timeoutMs)
+    this.#global = global
+    return [beanMethod(Checkout, [OrderSteps], (steps) => global.open(steps))]
   }
 
   #connect(re: number): Connected {
@@ -210,19 +187,28 @@ export class OrderNode implements Process {
   }
 
   async #onBuy(from: NodeId, { id: re, connection, buyer }: Buy): Promise<void> {
-    const service = this.#service
-    if (service === undefined || !this.#connections.delete(connection)) return
+    const place = this.#place
+    if (place === undefined || !this.#connections.delete(connection)) return
     const purchase = { request: requestName(from, buyer), buyer }
-    const answer = await this.#activity.during(purchase, () => service.place(purchase))
+    this.#respond(from, re, await this.#activity.during(purchase, () => place(purchase)))
+  }
+
+  /** A buyer who gets no response polls again. */
+  async #onPoll(from: NodeId, { id: re, buyer, order }: Poll): Promise<void> {
+    const answer = await this.#queued?.result(buyer, order).catch(() => undefined)
+    if (answer !== undefined) this.#respond(from, re, answer)
+  }
+
+  #respond(to: NodeId, re: number, answer: Answer): void {
     const answered: Answered = { type: 'Answered', re, answer }
-    this.#context.send(from, answered)
+    this.#context.send(to, answered)
   }
 
   /** A service that is not ready may not know its work. One that never gets ready thereby fails the audit. */
   #onAudit(from: NodeId, re: number): void {
     if (!this.#isReady) return
     const { orders, locks, begun } = this.#activity
-    const sagas = this.#sagas?.unfinished.map(({ input }) => input as Order) ?? []
+    const sagas = this.#global?.unfinished ?? []
     const workload: Workload = {
       type: 'Workload',
       re,
@@ -241,6 +227,8 @@ export interface OrderNodeView {
   readonly isReady: boolean
   readonly orders: readonly ActiveOrder[]
   readonly locks: readonly { readonly token: number; readonly isLost: boolean }[]
+  /** The Redis that it asks for a lock at first. */
+  readonly lockServer: NodeId | null
   /** The orders that this incarnation has placed. */
   readonly placed: number
   readonly refused: RefusedOrder | null

@@ -2,8 +2,12 @@ import { tokenNumber } from '@lockstep/lock/lab'
 import type { Fact } from '@lockstep/process'
 import type { Box, BoxRow, Portrait, Span } from '@lockstep/sim'
 import type { ActiveOrder } from './activity.ts'
+import { testBuyer } from './config.ts'
 import type { DatabaseView } from './database.ts'
+import type { OneDatabaseView } from './local/database.ts'
+import type { Write } from './messages.ts'
 import type { OrderNodeView } from './order-node.ts'
+import type { SaleRedisView } from './redis/sale-redis.ts'
 import { shortId } from './short-id.ts'
 import { colourOf, type View } from './views.ts'
 
@@ -11,6 +15,8 @@ const ordersShownMax = 2
 
 export function portrait(any: unknown): Portrait {
   const view = any as View
+  if (view.is === 'one database') return oneDatabasePortrait(view)
+  if (view.is === 'sale redis') return redisPortrait(view)
   return view.is === 'database' ? databasePortrait(view) : servicePortrait(view)
 }
 
@@ -46,11 +52,55 @@ function servicePortrait({ id, orders, locks, refused }: OrderNodeView): Portrai
 }
 
 function buyerOf({ buyer }: { readonly buyer: number }): Fact {
-  return { say: 'buyer', buyer }
+  return buyer === testBuyer ? { say: 'test-buyer' } : { say: 'buyer', buyer }
 }
 
 function doing({ stage, count }: ActiveOrder): Fact {
   return count === null ? { say: `stage-${stage}` } : { say: 'has-read', count }
+}
+
+function isWrong({ before, after }: Write): boolean {
+  return before - after !== 1 || after < 0
+}
+
+function oneDatabasePortrait({ items, left, sold, writes, open }: OneDatabaseView): Portrait {
+  const rowOf = (write: Write): BoxRow => {
+    const change = { before: write.before, after: write.after }
+    const value = { say: write === open ? 'uncommitted' : 'change', ...change }
+    return { name: buyerOf(write), value, isWrong: isWrong(write) }
+  }
+  const rows = [
+    { name: { say: 'row-left' }, value: `${left}`, isWrong: left < 0 },
+    {
+      name: { say: 'row-orders' },
+      value: { say: 'of-items', n: sold, items },
+      isWrong: sold > items,
+    },
+    ...writes.map(rowOf),
+  ]
+  const held = open === null ? [] : [open]
+  const hold = { say: 'hold-locked' }
+  return {
+    boxes: [
+      { title: { say: 'box-committed' }, rows, isDurable: true },
+      { title: { say: 'box-uncommitted' }, rows: held.map(rowOf) },
+    ],
+    spans: held.map(({ order, buyer }) => ({
+      key: order,
+      label: { say: 'held-for', hold, buyer },
+    })),
+  }
+}
+
+function redisPortrait({ use, counter, buyers, queued }: SaleRedisView): Portrait {
+  const row = (say: string, n: number): BoxRow => ({ name: { say }, value: `${n}` })
+  const rows = [
+    ...(use === 'broker' ? [] : [row('row-counter', counter)]),
+    ...(use === 'broker' || use === 'counter and stream' ? [row('row-queued', queued)] : []),
+    ...(buyers > 0 ? [row('row-admitted', buyers)] : []),
+  ]
+  const spans = queued === 0 ? [] : [{ key: `${queued}`, label: { say: 'note-queued', n: queued } }]
+  return { boxes: [{ title: { say: 'box-keys' }, rows, isDurable: use === 'broker' }], spans }
 }
 
 function databasePortrait(view: DatabaseView): Portrait {
@@ -61,7 +111,7 @@ function databasePortrait(view: DatabaseView): Portrait {
       name: buyerOf(write),
       value: table === 'orders' ? shortId(write.order) : `${write.before} → ${write.after}`,
       ...(write.isOpen && { note: hold }),
-      ...(table === 'stock' && write.before - write.after !== 1 && { isWrong: true }),
+      ...(table === 'stock' && isWrong(write) && { isWrong: true }),
     }),
   )
   const box: Box = {

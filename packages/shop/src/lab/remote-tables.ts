@@ -1,12 +1,12 @@
 /** The shop's tables over the lab's network. */
 import type { Port } from '@lockstep/process'
-import type { Resource } from '@lockstep/tx'
+import type { Branch, Resource } from '@lockstep/tx'
 import { type BankConnection, BankRefusal, type BankSession, connectBank } from '@lockstep/tx/lab'
 import type { Databases, SagaTables } from '../checkout.ts'
 import { type Order, Refusal } from '../order.ts'
 import type { Tables } from '../tables.ts'
-import type { TableName } from './database.ts'
-import { type ShopConfig, timeoutsOf } from './design.ts'
+import { type Config, timeoutsOf } from './config.ts'
+import { rowOf, type TableName } from './database.ts'
 import type { Details } from './messages.ts'
 
 /** Is told the count that an order has read, and `undefined` when it writes. */
@@ -14,14 +14,12 @@ export type StockObserver = (order: Order, count: number | undefined) => void
 
 export class RemoteTables {
   readonly #port: Port
-  readonly #lockWaitMs: number
-  readonly #requestTimeoutMs: number
+  readonly #config: Config
   readonly #observer: StockObserver
 
-  constructor(port: Port, config: ShopConfig, observer: StockObserver) {
+  constructor(port: Port, config: Config, observer: StockObserver) {
     this.#port = port
-    this.#lockWaitMs = config.timeoutMs
-    this.#requestTimeoutMs = timeoutsOf(config).database
+    this.#config = config
     this.#observer = observer
   }
 
@@ -42,7 +40,8 @@ export class RemoteTables {
       const bank = this.#bank(name).resource(mode)
       return {
         begin: async (options) => {
-          const branch = await bank.begin(options)
+          const begun = await bank.begin(options)
+          const branch = mode === 'at' ? committingLocally(begun) : begun
           return { ...branch, session: this.#over(branch.session)[name] }
         },
         prepared: (prefix) => bank.prepared(prefix),
@@ -62,44 +61,58 @@ export class RemoteTables {
   }
 
   #bank(name: TableName): BankConnection {
-    return connectBank(this.#port, name, this.#lockWaitMs, this.#requestTimeoutMs)
+    const { timeoutMs } = this.#config
+    return connectBank(this.#port, name, timeoutMs, timeoutsOf(this.#config).database, timeoutMs)
   }
 
   /** Each table's statements as changes in a session. */
   #over(session: BankSession): Tables {
+    const change = (order: Order, amount: number): Promise<void> =>
+      session.change(rowOf(order.buyer, this.#config), amount, detailsOf(order))
     return {
       stock: {
         count: async (order) => {
-          const count = await this.#bank('stock').read(1, fenced(order)).catch(rethrowStale)
+          const count = await this.#bank('stock').read(1, fenced(order)).catch(rethrowRefusal)
           this.#observer(order, count)
           return count
         },
         setCount: (order, count) => {
           this.#observer(order, undefined)
-          return session.change(1, 0, { ...fenced(order), count }).catch(rethrowStale)
+          return session.change(1, 0, { ...fenced(order), count }).catch(rethrowRefusal)
         },
         decrement: (order) => isCovered(session.change(1, -1, detailsOf(order))),
       },
       account: {
-        debit: (order, amount) => isCovered(session.change(order.buyer, -amount, detailsOf(order))),
+        debit: (order, amount) => isCovered(change(order, -amount)),
       },
-      orders: { insert: (order) => session.change(order.buyer, 1, detailsOf(order)) },
+      orders: { insert: (order) => change(order, 1).catch(rethrowRefusal) },
     }
   }
 }
 
-function detailsOf({ buyer, id }: Order): Details {
-  return { buyer, order: id }
+/** As in Seata, each service's part commits locally as soon as it is done, and only the undo log can take it back. */
+function committingLocally(branch: Branch<BankSession>): Branch<BankSession> {
+  const session: BankSession = {
+    async change(...change) {
+      await branch.session.change(...change)
+      await branch.prepare()
+    },
+  }
+  return { ...branch, session, prepare: () => Promise.resolve() }
+}
+
+export function detailsOf({ request, buyer, id }: Order): Details {
+  return { request, buyer, order: id }
 }
 
 function fenced(order: Order): Details {
   return { ...detailsOf(order), ...(order.token !== undefined && { token: order.token }) }
 }
 
-function rethrowStale(error: unknown): never {
-  throw error instanceof BankRefusal && error.reason === 'stale-token'
-    ? new Refusal('stale-token')
-    : error
+function rethrowRefusal(error: unknown): never {
+  const reason = error instanceof BankRefusal && error.reason
+  if (reason === 'duplicate-key') throw new Refusal('duplicate')
+  throw reason === 'stale-token' ? new Refusal(reason) : error
 }
 
 /** A bank refuses a change that would make a row negative. */

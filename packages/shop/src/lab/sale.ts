@@ -1,8 +1,10 @@
 import type { History } from '@lockstep/process'
+import { finalReaderId } from '@lockstep/sim'
 import { partitionPoint } from '@lockstep/sim/internal'
 import type { Audit } from './audit.ts'
+import type { Bought } from './buyer.ts'
 import { english } from './english.ts'
-import type { Bought, ShopOp, ShopValue } from './work.ts'
+import type { ShopOp, ShopValue } from './work.ts'
 
 /** One buyer's request. The indexes are places in the history. */
 export interface Attempt {
@@ -10,11 +12,16 @@ export interface Attempt {
   readonly buyer: number
   readonly invokeIndex: number
   readonly endIndex: number
+  /** The times of the same two events, in microseconds. */
+  readonly invokedAt: number
+  readonly endedAt: number
   /** An attempt that still waits is `info` too. */
   readonly end: 'ok' | 'fail' | 'info'
   readonly answer?: Bought
   /** Whether it failed before its first statement. */
   readonly hasFailedEarly?: boolean
+  /** Whether the buyer's last poll was still answered with 'queued'. */
+  readonly isStillQueued?: boolean
 }
 
 type AnsweredAttempt = Attempt & { readonly answer: Bought }
@@ -23,8 +30,14 @@ const earlyFailures = ['no-account', 'no-service', 'answer-unavailable'].map((sa
   english.say({ say }),
 )
 
+const stillQueued = english.say({ say: 'answer-queued' })
+
+/** The test buyer can afford no more. */
+const testOrdersMax = 3
+
 function mayTakeItem({ answer, hasFailedEarly }: Attempt): boolean {
-  return hasFailedEarly !== true && answer?.type !== 'sold-out'
+  // An order in a queue has taken its item from the counter, whatever the database says later.
+  return hasFailedEarly !== true && (answer?.type !== 'sold-out' || answer.wasQueued === true)
 }
 
 /** A history, indexed for the rules. */
@@ -39,6 +52,8 @@ export class Sale {
   readonly auditIds: readonly number[] = []
   /** The attempts that may have taken an item. */
   readonly #takers: readonly Attempt[]
+  /** How many test orders each round of final reads may have placed, by the index of its request. */
+  readonly #testOrders = new Map<number, number>()
   readonly #attemptsOf = new Map<number, Attempt[]>()
   readonly #ordersOf = new Map<number, string[]>()
 
@@ -51,9 +66,13 @@ export class Sale {
       const attempt = attempts.get(id)
       if (event.type === 'invoke') {
         invoked.set(id, index)
+        const times = { invokedAt: event.at, endedAt: Number.POSITIVE_INFINITY }
         const waiting = { id, invokeIndex: index, endIndex: history.length, end: 'info' } as const
-        if (event.op.type === 'buy') attempts.set(id, { ...waiting, buyer: event.op.buyer })
+        if (event.op.type === 'buy')
+          attempts.set(id, { ...waiting, ...times, buyer: event.op.buyer })
+        else if (event.client.includes(finalReaderId)) this.#testOrders.set(index, testOrdersMax)
       } else if (event.type === 'ok' && event.value.type === 'audited') {
+        this.#testOrders.set(invoked.get(id) ?? 0, event.value.testOrder?.tries ?? 0)
         if (auditId !== undefined && id !== auditId) continue
         this.audit = event.value
         this.auditIndex = invoked.get(id) ?? 0
@@ -64,6 +83,8 @@ export class Sale {
         attempts.set(id, {
           ...attempt,
           endIndex: index,
+          endedAt: event.at,
+          isStillQueued: event.type === 'info' && event.why === stillQueued,
           end: event.type,
           ...answer,
           hasFailedEarly,
@@ -102,7 +123,9 @@ export class Sale {
 
   /** How many attempts may have taken an item before this one ended. */
   takersBefore({ endIndex }: Attempt): number {
-    return partitionPoint(this.#takers, ({ invokeIndex }) => invokeIndex < endIndex)
+    const tests = [...this.#testOrders].filter(([index]) => index < endIndex)
+    const buyers = partitionPoint(this.#takers, ({ invokeIndex }) => invokeIndex < endIndex)
+    return tests.reduce((sum, [, tries]) => sum + tries, buyers)
   }
 
   /** How many attempts of the same buyer may have taken money before this one ended. */

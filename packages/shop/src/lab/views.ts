@@ -2,20 +2,23 @@ import type { Fact, NodeId } from '@lockstep/process'
 import type { Label, Legend, Summary } from '@lockstep/sim'
 import { type DatabaseView, tableNames } from './database.ts'
 import { english } from './english.ts'
+import type { OneDatabaseView } from './local/database.ts'
 import type { OrderNodeView } from './order-node.ts'
+import type { SaleRedisView } from './redis/sale-redis.ts'
+import { brokerId, counterId, databaseId, redisId } from './servers.ts'
 
-export type View = OrderNodeView | DatabaseView
+export type View = OrderNodeView | DatabaseView | OneDatabaseView | SaleRedisView
 
 export const legend: Legend = {
   epoch: 'service',
-  shapes: { circle: 'order service', drum: 'database' },
+  shapes: { circle: 'order service', drum: 'database, Redis or broker' },
   glyphs: {
     chevron: 'request of a buyer, or its answer',
-    square: 'statement, or its result',
+    square: 'statement or command, or its result',
     triangle: 'PREPARE, or a vote',
     diamond: 'decision or compensation, or its acknowledgement',
     disc: 'refusal',
-    dot: 'connection, recovery scan or audit',
+    dot: 'connection, poll, recovery scan or audit',
   },
 }
 
@@ -26,15 +29,17 @@ export function colourOf(id: NodeId): number {
 export function name(id: NodeId): Label | undefined {
   if (/^o\d+$/.test(id)) return { say: 'service-name', id }
   if (/^m\d$/.test(id)) return `Redis ${id}`
-  if (id === 'redis') return 'Redis'
+  if (id === redisId) return 'Redis'
+  if (id === counterId) return { say: 'id-counter' }
+  if (id === databaseId || id === brokerId) return { say: `group-${id}` }
   if (id === 's1') return 'Sentinel'
   return tableNames.some((table) => table === id) ? { say: `table-${id}` } : undefined
 }
 
 export function summary(any: unknown): Summary {
   const view = any as View
-  if (view.is === 'database')
-    return { shape: 'drum', role: 'database', epoch: 0, ...english.noted(totalOf(view)) }
+  if (view.is !== 'order service')
+    return { shape: 'drum', role: 'database', epoch: 0, ...english.noted(noteOn(view)) }
   const note = view.isReady ? { say: 'note-placed', n: view.placed } : { say: 'note-starting' }
   return {
     shape: 'circle',
@@ -42,6 +47,14 @@ export function summary(any: unknown): Summary {
     epoch: colourOf(view.id),
     ...english.noted(note),
   }
+}
+
+function noteOn(view: Exclude<View, OrderNodeView>): Fact {
+  if (view.is === 'database') return totalOf(view)
+  if (view.is === 'one database') return { say: 'note-left', n: view.left }
+  return view.use === 'broker'
+    ? { say: 'note-queued', n: view.queued }
+    : { say: 'note-counter', n: view.counter }
 }
 
 function totalOf({ table, items, change, reserved }: DatabaseView): Fact {

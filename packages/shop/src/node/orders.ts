@@ -23,7 +23,7 @@ import type { Settings } from './settings.ts'
 import { sellingIn } from './stock.ts'
 import { plainLock } from './without-fence.ts'
 
-const statuses = { placed: 201, 'in-doubt': 202, refused: 409 }
+const statuses = { placed: 201, queued: 202, 'in-doubt': 202, refused: 409 }
 
 export function orderService(settings: Settings, stockUrl: string, locks: Locks): Configuration {
   const parts = { ...sellingIn(settings), ...(!settings.isFenced && plainLock(locks)) }

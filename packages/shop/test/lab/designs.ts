@@ -1,4 +1,4 @@
-import { choices, conflictIn, type Design } from '../../src/lab/design.ts'
+import { conflictIn, type Design } from '../../src/lab/design.ts'
 
 /** Every design that means something. */
 export const designs = Object.entries(choices)

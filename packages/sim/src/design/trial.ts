@@ -20,10 +20,13 @@ const missed: Verdict = { is: 'unknown', by: 'failure', text: fact.text, fact }
 /** A short run under a named failure, as long as its settings need; `undefined` if that has nothing to hit. */
 export function trialScenario(lab: Lab, given: Scenario, failure: string): Scenario | undefined {
   const failing = underFailure(lab, given, failureNamed(lab, failure))
-  if (failing === undefined) return undefined
-  const neededMs = lab.form?.neededMs?.({ ...failing, config: configOf(lab, failing) }) ?? 0
-  const healMs = Math.max(failing.healMs, Math.ceil(neededMs))
-  return withoutAbsentees(lab, { ...failing, healMs })
+  return failing && withoutAbsentees(lab, longEnough(lab, failing))
+}
+
+/** A short run, with a later heal if its settings need that. */
+export function longEnough(lab: Lab, short: Scenario): Scenario {
+  const neededMs = lab.form?.neededMs?.({ ...short, config: configOf(lab, short) }) ?? 0
+  return { ...short, healMs: Math.max(short.healMs, Math.ceil(neededMs)) }
 }
 
 /** Runs a scenario under a named failure; `undefined` if that has nothing to hit. */

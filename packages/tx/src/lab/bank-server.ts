@@ -6,6 +6,7 @@ import { type Bank, BankServer } from './bank.ts'
 import { defaultRequestTimeoutMs, type LabMode } from './config.ts'
 import { FencedBank } from './fenced-bank.ts'
 import { rulesWith } from './flaws.ts'
+import type { LockingBank } from './queueing-bank.ts'
 import { type BankSession, callBank, callWhenUnlocked, linkTo, RemoteBank } from './remote-bank.ts'
 import { RemoteFencedBank } from './remote-fenced-bank.ts'
 import { noOtherModes } from './shared-accounts.ts'
@@ -20,7 +21,10 @@ export interface BankOptions {
 }
 
 /** Creates a simulated database of numbered accounts that takes part in transactions of one mode. */
-export function openBank(context: Context, { mode, balances, idleMs }: BankOptions): Bank {
+export function openBank(
+  context: Context,
+  { mode, balances, idleMs }: BankOptions,
+): Bank & LockingBank {
   const rules = rulesWith([], {})
   if (mode === 'xa') return new BankServer(context, idleMs, rules.bank, noOtherModes, balances)
   if (mode === 'at') return new AtBank(context, idleMs, rules.at, noOtherModes, balances)
@@ -39,14 +43,18 @@ export interface BankConnection {
   read(account: number, details?: object): Promise<number>
 }
 
-/** Connects to a bank. A statement waits up to `lockWaitMs` for a locked account. A request times out after 200 ms by default. */
+/**
+ * Connects to a bank. A statement waits up to `lockWaitMs` for a locked account. A request times out after 200 ms by
+ * default, and a statement `queueMs` later, for which a `QueueingBank` may keep it waiting.
+ */
 export function connectBank(
   port: Port,
   bank: NodeId,
   lockWaitMs: Milliseconds,
   requestTimeoutMs: Milliseconds = defaultRequestTimeoutMs,
+  queueMs: Milliseconds = 0,
 ): BankConnection {
-  const link = linkTo(port, bank, { requestTimeoutMs })
+  const link = linkTo(port, bank, { requestTimeoutMs, lockWaitMs: queueMs })
   return {
     resource: (mode) =>
       mode === 'tcc'

@@ -39,6 +39,8 @@ export type { Bank, BankRow } from './bank.ts'
 export { type BankConnection, type BankOptions, connectBank, openBank } from './bank-server.ts'
 export type { TxLabConfig } from './config.ts'
 export { contextStore } from './context-store.ts'
+export { type LockingBank, QueueingBank, type QueueOptions } from './queueing-bank.ts'
+export { type LockOutcome, RowLocks } from './row-locks.ts'
 export { shortSagaBackoff } from './saga-node.ts'
 export { BankRefusal, type BankSession } from './remote-bank.ts'
 

@@ -20,7 +20,9 @@ export interface LockingBank extends Process {
   abandon(branch: string): void
 }
 
-interface QueueOptions {
+/** The options of a `QueueingBank`. */
+export interface QueueOptions {
+  /** `innodb_lock_wait_timeout`. */
   readonly lockWaitMs: Milliseconds
   readonly build: (context: Context) => LockingBank
   /** Names the table that a node uses, if the bank has several. Without a node, that of XA. */

@@ -20,7 +20,7 @@ export function redisGroup({ name, layout, downAfterMs = 300 }: RedisGroupOption
   const durable = { scripts: soundScripts, isDurable: true }
   switch (layout.topology) {
     case 'single': {
-      const servers = [redisService(layout.server, durable)]
+      const servers = [redisService(layout.server, { ...durable, isDurable: !layout.forgets })]
       return { ...common, title: 'Redis', lesson: 'lock-set-nx-px', servers }
     }
     case 'sentinel': {

@@ -1,6 +1,6 @@
 import type { TimedFault } from '@lockstep/process'
 import { type Experiment, finalReaderId, type Moment, type Scenario } from '@lockstep/sim'
-import type { ShopConfig } from '../design.ts'
+import type { ShopConfig } from '../config.ts'
 import type { ShopOp } from '../work.ts'
 
 export type Lesson = Experiment<ShopConfig, ShopOp>

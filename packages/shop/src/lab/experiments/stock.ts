@@ -5,7 +5,7 @@ import { audited, holds, type Lesson, naive, sale, staging } from './steady.ts'
 const takeItem = 'packages/shop/src/sale-steps.ts#takeItem'
 const isOversold = { is: 'violated', by: 'nothing oversold' } as const
 
-const oversold: Lesson = {
+export const oversold: Lesson = {
   id: 'shop-oversold',
   ...staging,
   code: takeItem,
@@ -37,15 +37,15 @@ const oversold: Lesson = {
   ],
 }
 
-const locked: Lesson = {
+export const locked: Lesson = {
   id: 'shop-lock',
   ...staging,
   code: 'packages/shop/src/order-service.ts#OrderService.place',
   after: ['shop-oversold', 'lock-set-nx-px'],
   compare: ['shop-oversold'],
-  scenario: sale({ lock: 'redis' }, [100, 150]),
+  scenario: sale({ lock: 'plain-redis' }, [100, 150]),
   expect: holds,
-  knobs: [{ id: 'lock', path: 'config.lock', values: ['none', 'redis'] }],
+  knobs: [{ id: 'lock', path: 'config.lock', values: ['none', 'plain-redis'] }],
   steps: [
     { id: 'lock', when: { mark: 'has the lock', node: 'o1' }, look: ['o1', 'redis'] },
     {
@@ -69,7 +69,7 @@ const failover: readonly TimedFault[] = [
 ]
 const slowSale = { lock: 'sentinel', workMs: 600 } as const
 
-const lockLost: Lesson = {
+export const lockLost: Lesson = {
   id: 'shop-lock-lost',
   ...staging,
   minutes: 4,
@@ -116,7 +116,7 @@ const repairs = [
   { ...naive, ...slowSale, stock: 'conditional', lock: 'none' },
 ] as const
 
-const fenced: Lesson = {
+export const fenced: Lesson = {
   id: 'shop-fence',
   ...staging,
   minutes: 4,
@@ -148,6 +148,3 @@ const fenced: Lesson = {
     },
   ],
 }
-
-/** From overselling to the two designs that never do. */
-export const stock: readonly Lesson[] = [oversold, locked, lockLost, fenced]

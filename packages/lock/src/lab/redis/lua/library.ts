@@ -90,6 +90,7 @@ export const strings: Map<string, Value> = library({
 export const globals: Map<string, Value> = library({
   ipairs,
   pcall,
+  tonumber: numberOf,
   string: strings,
   table: library({
     concat: (table) => itemsOf(table).reduce<string>((text, item) => text + textOf(item), ''),

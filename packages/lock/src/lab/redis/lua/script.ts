@@ -23,7 +23,7 @@ type Script = (keys: readonly string[], values: readonly string[], redis: RedisC
 /** The scripts and their flawed versions are few. */
 const compiled = new Map<string, Script>()
 
-/** Runs a script, which is compiled once. Throws an `Error` if the script fails. */
+/** Runs a Lua script of a simulated Redis, whose commands `redis` executes. It is compiled once. Throws an `Error` if the script fails. */
 export function runScript(
   script: string,
   keys: readonly string[],

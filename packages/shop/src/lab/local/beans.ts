@@ -1,0 +1,82 @@
+/** The beans of a design with one database, and the tasks that its service runs beside the requests. */
+import {
+  type ApplicationContext,
+  type BeanDefinition,
+  beanMethod,
+  component,
+  constant,
+} from '@lockstep/framework/ioc'
+import type { ProcessPort } from '@lockstep/process'
+import { Checkout } from '../../checkout.ts'
+import { localCheckout, lockInsideCheckout, selling } from '../../local/local-checkout.ts'
+import { LocalSteps } from '../../local/local-steps.ts'
+import type { LocalDatabase } from '../../local/local-tables.ts'
+import { OrderSteps } from '../../order-steps.ts'
+import { Admission } from '../../queue/admission.ts'
+import { consumeNext } from '../../queue/consumer.ts'
+import { OrderQueue } from '../../queue/order-queue.ts'
+import { QueuedOrderService } from '../../queue/queued-service.ts'
+import type { Activity } from '../activity.ts'
+import { type Config, reconcileEveryMs, timeoutsOf } from '../config.ts'
+import { untilOpen } from '../connections.ts'
+import { connectRedis } from '../redis/connect.ts'
+import { queueServerOf, redisId } from '../servers.ts'
+
+export function localBeans(
+  port: ProcessPort,
+  config: Config,
+  database: LocalDatabase,
+): readonly BeanDefinition[] {
+  const { stock, workMs, perBuyer, unlock } = config
+  return [
+    component(LocalSteps, [constant({ stock, checkRisk: () => port.sleep(workMs) })]),
+    beanMethod(Checkout, [OrderSteps, LocalSteps], (steps, local) => {
+      const sell = selling(steps, local, perBuyer === 'lookup')
+      return unlock === 'before-commit'
+        ? lockInsideCheckout(database, sell, steps)
+        : localCheckout(database, sell)
+    }),
+    ...queueBeans(port, config, database),
+  ]
+}
+
+function queueBeans(
+  port: ProcessPort,
+  config: Config,
+  database: LocalDatabase,
+): readonly BeanDefinition[] {
+  const { queue: counting, answer } = config
+  if (counting === 'none') return []
+  const timeoutMs = timeoutsOf(config).redis
+  const redis = connectRedis(port, redisId, timeoutMs)
+  const broker = connectRedis(port, queueServerOf(config) ?? redisId, timeoutMs)
+  const queue = new OrderQueue(broker, port.id)
+  const parts = { counting, answer, redis, queue, database }
+  return [
+    beanMethod(OrderQueue, [], () => queue),
+    component(Admission, [constant(counting), constant(redis), OrderQueue]),
+    component(QueuedOrderService, [OrderSteps, Admission, constant(parts)]),
+  ]
+}
+
+/** The service's one consumer. */
+export async function consume(
+  port: ProcessPort,
+  { ack }: Config,
+  beans: ApplicationContext,
+  activity: Activity,
+): Promise<never> {
+  const [queue, checkout] = [beans.getBean(OrderQueue), beans.getBean(Checkout)]
+  const observed: Checkout = {
+    run: (order) => activity.consuming(order, () => checkout.run(order)),
+  }
+  for (;;) await untilOpen(port, () => consumeNext(queue, observed, ack))
+}
+
+/** What `@Scheduled` would do. */
+export async function reconcile(port: ProcessPort, service: QueuedOrderService): Promise<never> {
+  for (;;) {
+    await port.sleep(reconcileEveryMs)
+    await untilOpen(port, () => service.reconcile())
+  }
+}

@@ -1,0 +1,58 @@
+import type { Standing } from '../../local/local-tables.ts'
+import { type Config, openingBalance } from '../config.ts'
+import type { TableName } from '../database.ts'
+import type { Write } from '../messages.ts'
+
+/** What one transaction writes, which is also its record in the log. */
+export type Changes = Partial<Record<TableName, Write>>
+
+/** What a transaction's plain reads see. `orders` is how many there were. */
+export interface Snapshot {
+  readonly count: number
+  readonly version: number
+  readonly orders: number
+}
+
+/** The committed rows of the one database. */
+export class Rows {
+  readonly writes: Readonly<Record<TableName, Write[]>> = { stock: [], account: [], orders: [] }
+  readonly #config: Config
+  readonly #balances = new Map<number, number>()
+  /** The position of each buyer's first order. */
+  readonly #firstOrders = new Map<number, number>()
+
+  constructor(config: Config) {
+    this.#config = config
+  }
+
+  get snapshot(): Snapshot {
+    const { stock, orders } = this.writes
+    const count = stock.at(-1)?.after ?? this.#config.items
+    return { count, version: stock.length, orders: orders.length }
+  }
+
+  balanceOf(buyer: number): number {
+    return this.#balances.get(buyer) ?? openingBalance(buyer, this.#config)
+  }
+
+  hasOrder(buyer: number, { orders }: Snapshot): boolean {
+    return (this.#firstOrders.get(buyer) ?? orders) < orders
+  }
+
+  standingOf(buyer: number): Standing {
+    const order = this.writes.orders[this.#firstOrders.get(buyer) ?? -1]?.order ?? null
+    return { order, balance: this.balanceOf(buyer), left: this.snapshot.count }
+  }
+
+  commit({ stock, account, orders }: Changes): void {
+    if (stock !== undefined) this.writes.stock.push(stock)
+    if (account !== undefined) {
+      this.writes.account.push(account)
+      this.#balances.set(account.buyer, account.after)
+    }
+    if (orders === undefined) return
+    if (!this.#firstOrders.has(orders.buyer))
+      this.#firstOrders.set(orders.buyer, this.writes.orders.length)
+    this.writes.orders.push(orders)
+  }
+}

@@ -1,0 +1,104 @@
+/** The rules on what the buyers were told. */
+import type { Audit } from '../audit.ts'
+import { testBuyer } from '../config.ts'
+import { writeMarks } from '../database.ts'
+import type { Attempt, Sale } from '../sale.ts'
+import { shortId } from '../short-id.ts'
+import type { Breach, Finding } from './rule.ts'
+
+export function answersTrue(sale: Sale): Finding {
+  const { attempts, audit } = sale
+  if (attempts.length === 0) return undefined
+  const unknown = attempts.filter(({ end }) => end === 'info').length
+  const holds = { say: 'holds-answers', n: attempts.length - unknown, unknown }
+  return (
+    earlyRefusal(sale) ??
+    (audit && (missingOrder(sale, audit) ?? refusedOrder(sale, audit))) ??
+    holds
+  )
+}
+
+/** Here every earlier attempt counts as a reason for a refusal. The rule on underselling looks closer. */
+function earlyRefusal(sale: Sale): Breach | undefined {
+  for (const attempt of sale.answered) {
+    const { buyer, answer } = attempt
+    if (answer.type === 'placed') continue
+    if (answer.type === 'duplicate') {
+      const isSecond = (one: Attempt): boolean =>
+        one !== attempt && one.invokeIndex < attempt.endIndex
+      if (sale.attemptsOf(buyer).some(isSecond)) continue
+      return { fact: { say: 'early-duplicate', buyer }, attempts: [attempt] }
+    }
+    const others =
+      answer.type === 'sold-out' ? sale.takersBefore(attempt) : sale.payersBefore(attempt)
+    if (others < answer.limit)
+      return {
+        fact: { say: `early-${answer.type}`, buyer, others, limit: answer.limit },
+        attempts: [attempt],
+      }
+  }
+  return undefined
+}
+
+function missingOrder(sale: Sale, { stuck }: Audit): Breach | undefined {
+  const missing = sale.placed.find(
+    ({ buyer, answer, endIndex }) =>
+      !stuck.some((one) => one.buyer === buyer) &&
+      !sale.ordersOf(buyer).includes(answer.order) &&
+      endIndex < sale.auditIndex,
+  )
+  if (missing === undefined) return undefined
+  const { buyer, answer } = missing
+  const { order } = answer
+  const harm = { mark: 'took an order', buyer, order }
+  return { fact: { say: 'order-missing', buyer, order: shortId(order) }, attempts: [missing], harm }
+}
+
+function refusedOrder(sale: Sale, { orders }: Audit): Breach | undefined {
+  for (const buyer of new Set(orders.map((one) => one.buyer))) {
+    if (buyer === testBuyer) continue
+    const attempts = sale.attemptsOf(buyer)
+    const told = new Set(
+      attempts.flatMap(({ answer }) => (answer?.type === 'placed' ? [answer.order] : [])),
+    )
+    const untold = sale.ordersOf(buyer).filter((order) => !told.has(order))
+    const isExplained = untold.length <= attempts.filter(({ end }) => end === 'info').length
+    const refused = untold.find((id) => attempts.some(({ answer }) => answer?.order === id))
+    const order = refused ?? (isExplained ? undefined : untold[0])
+    if (order === undefined) continue
+    const harm = { mark: writeMarks.orders, buyer, order }
+    return { fact: { say: 'order-refused', buyer, order: shortId(order) }, attempts, harm }
+  }
+  return undefined
+}
+
+/** A buyer who gave up polling is no breach by itself, but one whose poll would still say 'queued' at rest is. */
+export function queuedRequestsEnd(sale: Sale): Finding {
+  const { audit } = sale
+  if (audit === undefined || audit.returned !== undefined) return undefined
+  const { stuck, left, admitted } = audit
+  const isEndless = ({ isStillQueued, buyer, endIndex }: Attempt): boolean =>
+    isStillQueued === true &&
+    endIndex < sale.auditIndex &&
+    sale.ordersOf(buyer).length === 0 &&
+    (admitted?.includes(buyer) ?? true)
+  const inQueue = stuck.find(({ isQueued }) => isQueued)?.buyer ?? undefined
+  const lost = stuck.length === 0 && left > 0 ? sale.attempts.find(isEndless)?.buyer : undefined
+  const buyer = inQueue ?? lost
+  if (buyer === undefined) return { say: 'holds-queue' }
+  return {
+    fact: { say: inQueue === undefined ? 'queued-for-ever' : 'never-consumed', buyer },
+    attempts: sale.attemptsOf(buyer),
+    harm: { mark: 'took an order', buyer },
+  }
+}
+
+export function stillSelling({ audit }: Sale): Finding {
+  if (audit === undefined) return undefined
+  const { left, testOrder } = audit
+  if (left <= 0) return { say: 'holds-sold-out' }
+  if (testOrder?.is !== 'failed')
+    return testOrder?.is === 'served' ? { say: 'holds-selling' } : undefined
+  const { tries, why } = testOrder
+  return { fact: { say: 'sells-nothing', left, tries, why }, attempts: [] }
+}

@@ -1,0 +1,135 @@
+/** The rules on the items: none too many, none too few, and none left reserved. */
+import { partitionPoint } from '@lockstep/sim/internal'
+import type { Audit } from '../audit.ts'
+import { writeMarks } from '../database.ts'
+import type { Returned, Write } from '../messages.ts'
+import type { Attempt, Sale } from '../sale.ts'
+import type { Breach, Finding } from './rule.ts'
+
+function harmOf({ buyer, order }: Write): NonNullable<Breach['harm']> {
+  return { mark: writeMarks.stock, buyer, order }
+}
+
+export function nothingOversold(sale: Sale): Finding {
+  const { audit, placed } = sale
+  const items = audit?.items ?? placed[0]?.answer.limit
+  if (items === undefined) return undefined
+  // A yes before the order exists may be false, which is another rule's matter. Two polls may also find one order.
+  const confirmed = placed.filter(({ answer }) => answer.wasQueued !== true)
+  const sold = Math.max(audit?.orders.length ?? 0, confirmed.length)
+  const isInflated = audit?.stuck.length === 0 && audit.orders.length + audit.left > items
+  if (sold <= items && !isInflated) return { say: 'holds-stock', sold, items }
+  const what =
+    sold > items
+      ? { say: 'oversold', sold, items }
+      : { say: 'inflated', sold: audit?.orders.length ?? 0, items, left: audit?.left ?? 0 }
+  const wrong = audit?.taken.find(({ before, after }) => after >= before || after < 0)
+  if (wrong === undefined) return { fact: what, attempts: placed.slice(-2) }
+  const { buyer, before, after } = wrong
+  const isLost = after >= before
+  // The rival had read the same count: it wrote the same one, or took the last item.
+  const rival = audit?.taken.find((one) => one !== wrong && one.after === (isLost ? after : 0))
+  return {
+    fact: {
+      say: isLost ? 'lost-update' : 'below-zero',
+      what,
+      buyer,
+      read: after + 1,
+      before,
+      after,
+    },
+    attempts: [wrong, ...(rival === undefined ? [] : [rival])].flatMap((one) =>
+      sale.attemptsFor(one),
+    ),
+    harm: harmOf(wrong),
+  }
+}
+
+export function nothingUndersold(sale: Sale): Finding {
+  const { audit } = sale
+  if (audit === undefined || audit.stuck.length > 0) return undefined
+  const { left, testOrder } = audit
+  const early = soldOutBesideFreeItems(sale, audit)
+  if (early !== undefined) return early
+  if (testOrder?.is !== 'sold-out') return { say: 'holds-offered' }
+  const what = { say: 'undersold', left }
+  const cause = countedWithoutOrder(sale)
+  if (cause === undefined) return { fact: what, attempts: [] }
+  const { buyer } = cause
+  return {
+    fact: { say: 'counted-for', what, buyer },
+    attempts: sale.attemptsOf(buyer),
+    harm: { mark: 'asked the counter', buyer },
+  }
+}
+
+/** The first attempt that may have got past the counter, and that no order of its own answers. */
+function countedWithoutOrder(sale: Sale): Attempt | undefined {
+  if (sale.audit?.returned !== undefined) return undefined
+  const mayBeCounted = ({ answer, hasFailedEarly }: Attempt): boolean =>
+    hasFailedEarly !== true && answer?.type !== 'sold-out' && answer?.type !== 'duplicate'
+  return sale.attempts.find(
+    (one) =>
+      mayBeCounted(one) &&
+      sale.attemptsOf(one.buyer).filter(mayBeCounted).indexOf(one) >=
+        sale.ordersOf(one.buyer).length,
+  )
+}
+
+/** An item that is left at the end was free all along, except while an order that was rolled back had it. */
+function soldOutBesideFreeItems(sale: Sale, { left, returned }: Audit): Breach | undefined {
+  if (returned === undefined) return undefined
+  const holds = returned.map((one) => holdOf(sale, one))
+  const [starts = [], ends = []] = [0, 1].map((side) =>
+    holds.map((hold) => hold[side] ?? 0).sort((a, b) => a - b),
+  )
+  for (const attempt of sale.answered) {
+    const { buyer, answer, invokedAt, endedAt, endIndex } = attempt
+    if (answer.type !== 'sold-out' || endIndex > sale.auditIndex) continue
+    const held =
+      partitionPoint(starts, (at) => at <= endedAt) - partitionPoint(ends, (at) => at < invokedAt)
+    if (held < left)
+      return { fact: { say: 'free-items', buyer, n: left - held }, attempts: [attempt] }
+  }
+  return undefined
+}
+
+/**
+ * When a returned item may have been away. An order that got a definite answer had taken it before that answer. The
+ * database measured the rest by its own clock, which may run slow.
+ */
+function holdOf(sale: Sale, returned: Returned): readonly [from: number, to: number] {
+  const attempts = sale.attemptsFor(returned)
+  const [first] = attempts
+  const isBounded = returned.heldMs !== null && first?.answer !== undefined
+  const answeredAt = Math.max(...attempts.map(({ endedAt }) => endedAt))
+  const to = isBounded ? answeredAt + 2_000 * returned.heldMs : Number.POSITIVE_INFINITY
+  return [first?.invokedAt ?? 0, to]
+}
+
+export function nothingLeft(sale: Sale): Finding {
+  const { audit } = sale
+  if (audit === undefined) return undefined
+  const { items, left, orders, taken, stuck } = audit
+  const [first] = stuck
+  if (first?.buyer === null) return { fact: { say: 'lock-stuck', node: first.at }, attempts: [] }
+  if (first !== undefined) {
+    const { buyer } = first
+    const places = [...new Set(stuck.flatMap((one) => (one.buyer === buyer ? [one.at] : [])))]
+    const harm = { mark: writeMarks.stock, buyer }
+    return { fact: { say: 'order-stuck', buyer, places }, attempts: sale.attemptsOf(buyer), harm }
+  }
+  const n = items - left - orders.length
+  if (n <= 0) return { say: 'holds-released' }
+  const unordered = taken.find(({ buyer, order }) => !sale.ordersOf(buyer).includes(order))
+  const cause = unordered ?? taken.find(({ before, after }) => before - after > 1)
+  const what = { say: 'items-gone', n }
+  if (cause === undefined) return { fact: what, attempts: [] }
+  const { buyer, before, after } = cause
+  const say = cause === unordered ? 'taken-by' : 'erased-return'
+  return {
+    fact: { say, what, buyer, read: after + 1, before, after },
+    attempts: sale.attemptsFor(cause),
+    harm: harmOf(cause),
+  }
+}

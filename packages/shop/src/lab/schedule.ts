@@ -1,0 +1,38 @@
+/** When the buyers of a sale come, so that a failure strikes among them and a search waits for the last item. */
+import type { Milliseconds } from '@lockstep/process'
+import type { Scenario } from '@lockstep/sim'
+import { firstArrivals } from '@lockstep/sim/internal'
+import type { ShopConfig } from './config.ts'
+import { effective } from './design.ts'
+import type { ShopOp } from './work.ts'
+
+export type PlannedSale = Scenario<ShopConfig, ShopOp> & { readonly config: ShopConfig }
+
+/** The time of an order's messages and syncs, roughly. */
+const orderMs: Milliseconds = 15
+
+/** Enough buyers to compete for the last item. */
+const lateBuyers = 6
+
+/** When the nth buyer comes, or the last one if there are fewer. */
+export function arrivalOf(sale: PlannedSale, n: number): Milliseconds {
+  return firstArrivals(sale, Math.max(1, n)).at(-1) ?? 0
+}
+
+/** About when the order for the nth item begins. Under a lock it waits for all before it. */
+export function turnOf(sale: PlannedSale, n: number): Milliseconds {
+  const { lock, stock, workMs, emptyEvery, doubleClickEvery = 0 } = effective(sale.config)
+  const share =
+    (emptyEvery > 1 ? 1 - 1 / emptyEvery : 1) /
+    (doubleClickEvery > 0 ? 1 + 1 / doubleClickEvery : 1)
+  const isSerial = lock !== 'none' || stock === 'for-update' || stock === 'version'
+  const takesMs = isSerial ? workMs + orderMs : 0
+  const arrivals = firstArrivals(sale, Math.max(1, Math.ceil(n / share)))
+  return arrivals.reduce((before, atMs) => Math.max(before + takesMs, atMs), -takesMs)
+}
+
+/** By then, without a fault, every item is sold and further buyers have come. */
+export function soldOutMs(sale: PlannedSale): Milliseconds {
+  const { items } = sale.config
+  return Math.max(turnOf(sale, items), arrivalOf(sale, items + lateBuyers)) + 1
+}
