@@ -151,6 +151,13 @@ test('the copied shop compiles strictly without a cast, and sells', async () => 
   ).rejects.toThrow('not empty')
 })
 
+test('a design of the sale is copied with its Java support', async () => {
+  const flags = ['--example', 'sale', '--design', 'redis-lock']
+  await project.run(machineNode, 'node_modules/.bin/lockstep', 'race', ...flags)
+  for (const name of ['RedisLock.java', 'support/Server.java', 'schema.sql'])
+    expect(await readFile(join(project.path, 'sale', name), 'utf8')).not.toBe('')
+})
+
 describe('what only labs need is not installed', () => {
   test('with the ids', async () => {
     const ids = new OutsideProject(join(directory.path, 'ids'))

@@ -4,7 +4,10 @@ import { basename, dirname, join } from 'node:path'
 import { assert } from '@lockstep/process'
 import { makeEmptyDirectory } from '../terminal/empty-directory.ts'
 import { printLine } from '../terminal/output.ts'
+import { UsageError } from '../terminal/usage.ts'
 import { commandLine } from './command-line.ts'
+import { classOf, designs, situationsOf } from './designs/designs.ts'
+import { writeDesignFolder } from './designs/folder.ts'
 import { findJdbcDriver } from './jdbc-driver.ts'
 import { type Language, texts } from './texts.ts'
 
@@ -20,18 +23,44 @@ export async function writeExample(directory: string, lang: Language): Promise<v
   await makeEmptyDirectory(directory)
   const race = dirname(createRequire(import.meta.url).resolve('@lockstep/race/package.json'))
   await cp(join(race, 'example'), directory, { recursive: true, force: false })
-  const [source, libraries] = [join(directory, bug.file), join(directory, 'lib')]
-  await mkdir(libraries)
-  const driver = await findJdbcDriver()
-  if (driver !== undefined) await copyFile(driver, join(libraries, basename(driver)))
+  const source = join(directory, bug.file)
+  const driverNote = await copyDriver(directory, lang)
   const lines = (await readFile(source, 'utf8')).split('\n')
   const index = lines.findIndex((line) => line.includes(bug.before))
   const line = lines[index]
   assert(line !== undefined, 'the example has its bug')
   const { example } = texts[lang]
   printLine(example.written(directory))
-  printLine(driver === undefined ? example.noDriver(libraries) : example.driver(driver))
+  printLine(driverNote)
   printLine(`\n${example.search}\n\n  ${commandLine(lang, join(directory, 'race.json'))}\n`)
   printLine(example.repair(source, index + 1))
   printLine(`\n  ${line.trim().replace(bug.before, bug.after)}\n\n${example.again}`)
+}
+
+/** `lockstep race --example --design`. */
+export async function writeDesign(directory: string, name: string, lang: Language): Promise<void> {
+  const words = texts[lang].design
+  const design = designs.find((one) => one.name === name)
+  if (design === undefined)
+    throw new UsageError([words.unknown(name), ...designs.map((one) => one.name)].join('\n  '))
+  await makeEmptyDirectory(directory)
+  await writeDesignFolder(design, directory)
+  const driverNote = await copyDriver(directory, lang)
+  printLine(words.written(join(directory, `${classOf(design)}.java`), design.redis !== undefined))
+  printLine(driverNote)
+  printLine(`\n${words.search(words.situations[design.shown])}`)
+  printLine(`\n  ${commandLine(lang, join(directory, 'race.json'))}\n\n${words.files}\n`)
+  for (const situation of situationsOf(design))
+    printLine(`  ${`${situation}.json`.padEnd(19)}${words.situations[situation]}`)
+  printLine(`\n${words.edit(join(directory, 'rules.sql'))}`)
+}
+
+/** Fills the folder `lib`. Returns what the user must know about it. */
+async function copyDriver(directory: string, lang: Language): Promise<string> {
+  const libraries = join(directory, 'lib')
+  await mkdir(libraries)
+  const driver = await findJdbcDriver()
+  if (driver === undefined) return texts[lang].example.noDriver(libraries)
+  await copyFile(driver, join(libraries, basename(driver)))
+  return texts[lang].example.driver(driver)
 }

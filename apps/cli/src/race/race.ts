@@ -16,7 +16,7 @@ import { Interruptions } from '../terminal/interruptions.ts'
 import { printJson, printLine } from '../terminal/output.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
 import { breakpointAt } from './breakpoint.ts'
-import { writeExample } from './example.ts'
+import { writeDesign, writeExample } from './example.ts'
 import { readFailure } from './failure-file.ts'
 import { saveFinding } from './finding-files.ts'
 import { Progress } from './progress.ts'
@@ -24,6 +24,7 @@ import { type Language, texts } from './texts.ts'
 
 interface Flags {
   readonly example?: string
+  readonly design?: string
   readonly replay?: string
   readonly waitAt?: number
   readonly lang: Language
@@ -47,6 +48,7 @@ or a service that does not start.
 Examples:
   lockstep race --example shop
   lockstep race shop/race.json
+  lockstep race --example sale --design redis-lock
   lockstep race shop/race.json --replay shop/race.failure.json --wait-at 3`
 
 export function addRace(program: Command): void {
@@ -61,6 +63,7 @@ export function addRace(program: Command): void {
         'json',
       ]),
     )
+    .option('--design <name>', 'with --example: write a usual design of a flash sale instead')
     .option('--replay <file>', 'repeat the schedule of a failure file, instead of searching')
     .option(
       '--wait-at <step>',
@@ -78,10 +81,12 @@ export function addRace(program: Command): void {
 }
 
 async function raceCommand(given: string | undefined, flags: Flags): Promise<void> {
-  const { example, replay, lang } = flags
+  const { example, design, replay, lang } = flags
   if (example !== undefined && given !== undefined)
     throw new UsageError('--example takes a directory, and no race file.')
-  if (example !== undefined) return writeExample(example, lang)
+  if (example !== undefined)
+    return design === undefined ? writeExample(example, lang) : writeDesign(example, design, lang)
+  if (design !== undefined) throw new UsageError('--design needs --example with a directory.')
   if (flags.waitAt !== undefined && replay === undefined)
     throw new UsageError('--wait-at needs --replay with the failure file of a search.')
   const file = given ?? 'race.json'

@@ -1,5 +1,6 @@
 import { counted } from '@lockstep/process/internal'
 import type { RaceProgress } from '@lockstep/race'
+import type { Situation } from './designs/designs.ts'
 
 export type Language = 'en' | 'zh'
 
@@ -20,6 +21,14 @@ export interface Texts {
     readonly search: string
     readonly repair: (path: string, line: number) => string
     readonly again: string
+  }
+  readonly design: {
+    readonly unknown: (name: string) => string
+    readonly written: (path: string, usesRedis: boolean) => string
+    readonly search: (situation: string) => string
+    readonly files: string
+    readonly situations: Readonly<Record<Situation, string>>
+    readonly edit: (rules: string) => string
   }
 }
 
@@ -52,6 +61,24 @@ export const texts: Readonly<Record<Language, Texts>> = {
       repair: (path, line) => `Then change line ${line} of ${path} to:`,
       again: 'Search again, and nothing is found.',
     },
+    design: {
+      unknown: (name) => `There is no design '${name}'. The designs are:`,
+      written: (path, usesRedis) =>
+        `The design is in ${path}. It needs a JDK 17 or later, and ${usesRedis ? 'Redis and ' : ''}MySQL or MariaDB installed.`,
+      search: (situation) => `See what happens when ${situation}:`,
+      files: 'Each situation has a race file in the same folder:',
+      situations: {
+        nothing: 'two buyers want the last item',
+        'double-click': 'a buyer clicks twice',
+        payment: 'a buyer cannot pay',
+        pause: 'a service pauses for longer than any TTL',
+        crash: 'a service crashes',
+        partition: 'a connection breaks',
+        redis: 'Redis restarts from an old snapshot',
+      },
+      edit: (rules) =>
+        `The rules are in ${rules}. Change the design and search again: each search compiles it.`,
+    },
   },
   zh: {
     phases: {
@@ -78,6 +105,23 @@ export const texts: Readonly<Record<Language, Texts>> = {
       search: '先找出它的竞态：',
       repair: (path, line) => `然后把 ${path} 的第 ${line} 行改为：`,
       again: '再次搜索，就不会发现问题了。',
+    },
+    design: {
+      unknown: (name) => `没有名为 ${name} 的方案。可选的方案有：`,
+      written: (path, usesRedis) =>
+        `方案的代码在 ${path} 中。运行它需要 JDK 17 或更高版本，并且本机装有 MySQL 或 MariaDB${usesRedis ? '，以及 Redis' : ''}。`,
+      search: (situation) => `先搜索“${situation}”这一场景：`,
+      files: '同一目录下，每种场景各有一个配置文件：',
+      situations: {
+        nothing: '两个买家争抢最后一件商品',
+        'double-click': '买家重复点击',
+        payment: '买家余额不足',
+        pause: '服务停顿超过所有键的过期时间',
+        crash: '服务崩溃',
+        partition: '连接中断',
+        redis: 'Redis 重启并恢复到旧快照',
+      },
+      edit: (rules) => `判定规则在 ${rules} 中。修改方案后可以直接再次搜索，每次搜索都会重新编译。`,
     },
   },
 }
