@@ -87,11 +87,11 @@ test('a swarm fixes the given parts, and draws the others', async () => {
 test.each([
   [['run', '--new', 'shop', ...set('fence=true', 'lock=none')], /fence: expected false \(/],
   [['swarm', 'shop', ...set('lock=none', 'fence=true')], /fence: expected false \(/],
-  [['run', '--new', 'shop', '--failure', 'flood'], /one of nothing, pause/],
+  [['run', '--new', 'shop', '--failure', 'flood'], /one of nothing, .*pause/],
   [['run', '--new', 'shop', ...plain, '--failure', 'leader'], /something to hit/],
   [['run', '--new', 'raft', '--failure', 'pause'], /names no failures/],
   [['designs', 'raft'], /has parts/],
-  [['designs', 'shop', '--parts', 'stock,colour'], /one of ids, stock.*colour/],
+  [['designs', 'shop', '--parts', 'stock,colour'], /one of .*stock.*colour/],
   [['designs', 'shop', '--parts', 'lock', ...set('lock=none')], /cannot fix it/],
   [['designs', 'shop', '--parts', 'design', ...set('lock=none')], /cannot fix lock/],
 ])('%j is refused with the reason', async (args, reason) => {

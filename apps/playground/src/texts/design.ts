@@ -79,7 +79,7 @@ export const design = {
 
   code: {
     files: 'Source files',
-    run: 'This command runs it on real servers:',
+    run: 'To run it on real servers, start with:',
     noJava: 'This design has no Java method. These are the files that the simulator runs.',
   },
 }

@@ -18,6 +18,7 @@ export const system = {
     all: (from: string, to: string) => `${from} is cut off from ${to}`,
   },
   rules: 'Rules',
+  checkedLater: 'checked at the end',
   soFar: (verdict: string) => `So far: ${verdict}`,
   standing: {
     holds: 'holds',

@@ -72,7 +72,7 @@ export const design: DesignTexts = {
 
   code: {
     files: '源文件',
-    run: '用这条命令可以在真实的服务器上运行它：',
+    run: '要在真实的服务器上运行它，请先执行：',
     noJava: '这个方案没有对应的 Java 方法。这里显示的是模拟器运行的源文件。',
   },
 }

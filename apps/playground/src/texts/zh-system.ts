@@ -18,6 +18,7 @@ export const systemZh: typeof system = {
     all: (from, to) => `“${from}”与“${to}”之间的网络已断开`,
   },
   rules: '规则',
+  checkedLater: '结束时检查',
   soFar: (verdict) => `到目前为止：${verdict}`,
   standing: {
     holds: '通过',

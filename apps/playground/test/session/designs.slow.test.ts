@@ -1,5 +1,5 @@
 import { blankScenario, run, type Scenario, shortScenario, withSettings } from '@lockstep/sim'
-import { failureIn } from '@lockstep/sim/internal'
+import { failureIn, openingScenario } from '@lockstep/sim/internal'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { labNamed } from '../../src/areas.ts'
 import type { Edit } from '../../src/session/experiment-protocol.ts'
@@ -45,6 +45,15 @@ test("a change of design drops the user's faults of a server or role that is gon
   const { scenario, adjustments } = await edit({ do: 'set', values: { lock: 'redis' } })
   expect(scenario.faults).toEqual(faults.slice(2))
   expect(adjustments).toMatchObject([{ absent: ['z1', '@zookeeper-leader'] }])
+})
+
+test('a new experiment has the first named design, until a part is changed', async () => {
+  const opened = await page.answer(page.ask({ type: 'new', lab: 'shop' }))
+  expect(opened).toMatchObject({ scenario: openingScenario(shop) })
+  const designAfter = async (values: Record<string, string>) =>
+    (await edit({ do: 'set', values })).form.settings.find(({ name }) => name === 'design')?.value
+  expect(await designAfter({ items: '3' })).toBe(shop.form?.designs?.[0]?.name)
+  expect(await designAfter({ ids: 'database' })).toBeNull()
 })
 
 test('a link with a conflict is refused with the reason, in both languages', async () => {

@@ -110,7 +110,11 @@ const valid: fc.Arbitrary<unknown> = fc.oneof(
     request,
     slot: fc.constantFrom('compare', 'vary'),
   }),
-  fc.record({ type: fc.constant('break'), request, scenario: fc.constant({ seed: 1 }) }),
+  fc.record({
+    type: fc.constantFrom('break', 'throughput'),
+    request,
+    scenario: fc.constant({ seed: 1 }),
+  }),
   fc.record({
     type: fc.constant('plan'),
     request,

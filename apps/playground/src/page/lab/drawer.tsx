@@ -1,4 +1,4 @@
-import { createMemo, For, type JSX, Match, on, Show, Switch } from 'solid-js'
+import { type Accessor, createMemo, For, type JSX, Match, on, Show, Switch } from 'solid-js'
 import type { Tool } from '../app/address.ts'
 import { type App, useApp } from '../app/context.ts'
 import { focusIds, openTool } from '../app/focus.ts'
@@ -44,9 +44,7 @@ export function Drawer(props: DrawerProps): JSX.Element {
   )
   const usual = createMemo(on(kindOfRun, () => defaultTool(app, editor)))
   const tool = createMemo(() => offered().find((one) => one === view.tool()) ?? usual())
-  const [height, setHeight] = createHeight(
-    () => tool() === 'designs' || (tool() === 'events' && view.spaceTime()),
-  )
+  const [height, setHeight] = createHeight(tool, view.spaceTime)
   /** A lesson's runs are compared by their pictures, which get the room. */
   const isBrief = (): boolean =>
     tool() === 'compare' && comparison.runs().length > 1 && !comparison.isKept()
@@ -197,11 +195,16 @@ function Designs(props: { editor: Editor; isShown: boolean }): JSX.Element {
 }
 
 /** The table of designs and the chart of messages have a height of their own. */
-function createHeight(isTall: () => boolean): ReturnType<typeof createSetting<number>> {
-  const [usual, setUsual] = createSetting('size.drawer', 292)
-  const [tall, setTall] = createSetting('size.space-time', 420)
-  return [
-    () => (isTall() ? tall() : usual()),
-    (size) => (isTall() ? setTall(size) : setUsual(size)),
-  ]
+function createHeight(
+  tool: Accessor<Tool>,
+  showsSpaceTime: Accessor<boolean>,
+): ReturnType<typeof createSetting<number>> {
+  const usual = createSetting('size.drawer', 292)
+  const spaceTime = createSetting('size.space-time', 420)
+  const designs = createSetting('size.designs', 640)
+  const own = (): typeof usual => {
+    if (tool() === 'designs') return designs
+    return tool() === 'events' && showsSpaceTime() ? spaceTime : usual
+  }
+  return [() => own()[0](), (size) => own()[1](size)]
 }

@@ -140,8 +140,8 @@ function Row(props: TabProps & { row: DesignRow; parts: readonly string[] }): JS
       <th scope="row">{title()}</th>
       <td data-safety={props.row.is}>{verdict()}</td>
       <Index each={props.row.cells}>{(cell) => <Cell cell={cell()} open={props.open} />}</Index>
-      <td class="figure">
-        {amount(props.row.p50Ms)} · {amount(props.row.p99Ms)}
+      <td class="figure latency">
+        {amount(props.row.p50Ms)}&nbsp;· {amount(props.row.p99Ms)}
       </td>
       <td class="figure">
         {props.row.availability === null ? '–' : `${amount(100 * props.row.availability)} %`}

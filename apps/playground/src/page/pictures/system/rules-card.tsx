@@ -1,4 +1,4 @@
-import { Index, type JSX } from 'solid-js'
+import { Index, type JSX, Show } from 'solid-js'
 import { Dynamic } from 'solid-js/web'
 import { Check, CircleDashed, CircleQuestionMark, Dot, X } from '../../parts/icons.tsx'
 import type { Rule } from './rules.ts'
@@ -17,8 +17,13 @@ const icons = {
 export function RulesCard(props: { rules: readonly Rule[] }): JSX.Element {
   return (
     <div class="system-card" role="group" aria-label={systemTexts.rules} data-testid="system-rules">
-      <strong>{systemTexts.rules}</strong>
-      <ul>
+      <p class="system-rules-head">
+        <strong>{systemTexts.rules}</strong>
+        <Show when={props.rules.some(({ standing }) => standing === 'pending')}>
+          <span class="meta">{systemTexts.checkedLater}</span>
+        </Show>
+      </p>
+      <ul class="system-rules">
         <Index each={props.rules}>
           {(rule) => (
             <li class="system-rule" data-standing={rule().standing}>
@@ -30,7 +35,9 @@ export function RulesCard(props: { rules: readonly Rule[] }): JSX.Element {
               />
               <p>
                 <span>{rule().name}</span>
-                <small title={rule().text}>{rule().text}</small>
+                <Show when={rule().standing !== 'pending'}>
+                  <small title={rule().text}>{rule().text}</small>
+                </Show>
               </p>
             </li>
           )}
