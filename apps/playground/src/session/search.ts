@@ -28,8 +28,11 @@ import { rowsMax } from './simulation.ts'
 
 /** How many seeds are tried. Every flaw of our labs shows within 300. */
 const flawRuns = 600
-/** The runs of a design under the swarm's faults, after those under its named failures. */
-const randomRuns = 50
+/**
+ * The runs of a design under the swarm's faults, after those under its named failures. A design whose runs are cheap
+ * gets more than the least, until the whole search has taken so many steps.
+ */
+const drawnRuns = { least: 8, most: 200, untilSteps: 150_000 }
 /** The shrinking budgets, kept low because the user waits. A design's runs have a load, and take longer. */
 const shrinkRuns = { flaw: 120, design: 40 }
 /** The search for a live run's violation ends after this many runs, or once they have taken this many steps. */
@@ -90,26 +93,26 @@ export class Search {
   /** Responds with a run that breaks the design of `like`, or with how many runs held. */
   async forDesign(like: Scenario): Promise<void> {
     const { lab, request, send } = this.#options
-    const candidates = candidatesFor(lab, like)
-    let undecided = 0
-    let withoutSuccess = 0
-    for (const [index, scenario] of candidates.entries()) {
+    const { named, drawn } = candidatesFor(lab, like)
+    const least = named.length + Math.min(drawn.length, drawnRuns.least)
+    const counts = { held: 0, undecided: 0, withoutSuccess: 0 }
+    let steps = 0
+    for (const [index, scenario] of [...named, ...drawn].entries()) {
+      if (index >= least && steps >= drawnRuns.untilSteps) break
       await this.#turn()
       const once = { ...this.#execution, firstSeed: scenario.seed, runs: 1 }
-      const { violation, unknown, runsWithoutSuccess = 0 } = await swarm(lab, scenario, once)
+      const report = await swarm(lab, scenario, once)
+      const { violation, unknown, runsWithoutSuccess = 0 } = report
       if (violation !== undefined)
         return this.#sendFound(await this.#fewerFaults(scenario), violation.seed)
-      if (unknown !== undefined) undecided++
-      withoutSuccess += runsWithoutSuccess
-      this.#reportProgress('search', index + 1, candidates.length)
+      counts[unknown === undefined ? 'held' : 'undecided']++
+      counts.withoutSuccess += runsWithoutSuccess
+      steps += report.steps
+      const affordable = Math.ceil(((index + 1) * drawnRuns.untilSteps) / steps)
+      const expected = Math.min(named.length + drawn.length, Math.max(least, affordable))
+      this.#reportProgress('search', index + 1, Math.max(index + 1, expected))
     }
-    send({
-      type: 'unbroken',
-      request,
-      held: candidates.length - undecided,
-      undecided,
-      withoutSuccess,
-    })
+    send({ type: 'unbroken', request, ...counts })
   }
 
   /** Responds with a simulation of what people did in a live run, in which the same rule is violated if that is found. */
@@ -176,7 +179,10 @@ export class Search {
  * The open run, so that no search clears a design which that run breaks. Then each named failure under the seeds of
  * the table of designs, and the swarm's faults without its settings.
  */
-function candidatesFor(lab: Lab, open: Scenario): readonly Scenario[] {
+function candidatesFor(
+  lab: Lab,
+  open: Scenario,
+): Readonly<Record<'named' | 'drawn', readonly Scenario[]>> {
   const short = shortScenario(lab, withoutFailureSettings(lab, open))
   const seeded = (length: number): Scenario[] =>
     Array.from({ length }, (_, offset) => ({ ...short, seed: (short.seed + offset) >>> 0 }))
@@ -184,11 +190,12 @@ function candidatesFor(lab: Lab, open: Scenario): readonly Scenario[] {
     (lab.form?.failures ?? []).flatMap(({ name }) => trialScenario(lab, scenario, name) ?? []),
   )
   const { faults } = lab.scenario
-  if (!isProfile(faults)) return [open, ...named]
+  if (!isProfile(faults)) return { named: [open, ...named], drawn: [] }
   const profile = { ...faults, settings: false }
   // A named failure may be the same profile, so these runs take further seeds.
-  const further = seeded(designLimits.usualSeeds + randomRuns).slice(designLimits.usualSeeds)
-  return [open, ...named, ...further.map((one) => longEnough(lab, { ...one, faults: profile }))]
+  const further = seeded(designLimits.usualSeeds + drawnRuns.most).slice(designLimits.usualSeeds)
+  const drawn = further.map((one) => longEnough(lab, { ...one, faults: profile }))
+  return { named: [open, ...named], drawn }
 }
 
 /**
