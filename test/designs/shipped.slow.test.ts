@@ -11,16 +11,14 @@ import { defaultPlan, labsWithTable, tableFile } from './shipped.ts'
 const stale = 'is stale. Compute it again with `npm run designs`.'
 const isLong = process.env['LOCKSTEP_LONG'] === '1'
 
-/** The last run of each cell of a diagonal that meets every row and column, and the first row's throughput. */
+/** The last run of every third cell, which moves on from row to row, and the first row's throughput. */
 function sampleOf(table: ShippedTable): readonly ShippedRun[] {
-  const [rows, columns] = [table.plan.designs.length, table.plan.failures.length]
-  const runs = runsIn(table)
+  const columns = table.plan.failures.length
   const ends = table.cells.map((_, place) => table.cells.slice(0, place + 1).flat().length)
-  const diagonal = Array.from({ length: Math.max(rows, columns) }, (_, step) => {
-    const place = (step % rows) * columns + (step % columns)
-    return (ends[place] ?? 0) - 1
-  })
-  return runs.filter((_, index) => diagonal.includes(index) || index === ends.at(-1))
+  const chosen = ends.filter(
+    (_, place) => (Math.floor(place / columns) + (place % columns)) % 3 === 0,
+  )
+  return runsIn(table).filter((_, index) => chosen.includes(index + 1) || index === ends.at(-1))
 }
 
 describe.for(labsWithTable)('the shipped table of $name', (lab) => {
