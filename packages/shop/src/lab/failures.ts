@@ -36,16 +36,45 @@ function startOf(sale: PlannedSale): Milliseconds {
   return arrivalOf(sale, Math.min(sale.config.items, 3 + (sale.seed % 3)))
 }
 
-/** An order service at one of its worst moments. The seeds take turns. */
-function busiest({ config, seed }: PlannedSale): string {
-  const { tx, queue } = effective(config)
-  if (tx === 'none' || tx === 'saga') return '@payer'
-  const moments = ['@payer', '@committer', ...(queue === 'none' ? [] : ['@counting'])]
-  return moments[seed % moments.length] ?? '@payer'
+/** A fault waits for a role only briefly, so after a long risk check it aims at the first order. */
+function aimAt(
+  sale: PlannedSale,
+  node: string,
+): { readonly node: string; readonly at: Milliseconds } {
+  const { workMs } = sale.config
+  if (workMs < 100) return { node, at: startOf(sale) }
+  const isAfterCheck = node === '@payer' || node === '@committer'
+  return { node, at: arrivalOf(sale, 1) + (isAfterCheck ? workMs : 0) }
+}
+
+/**
+ * An order service at one of its worst moments, which take turns. The `round` changes when each has had its turn, so
+ * that a failure can try another variant with each.
+ */
+function busiest(sale: PlannedSale, turn = sale.seed) {
+  const { tx, queue } = effective(sale.config)
+  const moments = [
+    '@payer',
+    ...(tx === 'none' || tx === 'saga' ? [] : ['@committer']),
+    ...(queue === 'none' ? [] : ['@counting']),
+  ]
+  const aim = aimAt(sale, moments[turn % moments.length] ?? '@payer')
+  return { aim, round: Math.floor(turn / moments.length) }
+}
+
+/** The service stays down until a peer has taken over, or is back while the sale still goes on. */
+function crash(sale: PlannedSale): readonly TimedFault[] {
+  const { aim, round } = busiest(sale)
+  return [{ do: 'crash', ...aim, for: round % 2 === 0 ? outageMs : restartMs }]
 }
 
 function readsFirst({ stock }: Design): boolean {
   return stock !== 'conditional' && stock !== 'unchecked'
+}
+
+/** The service that has read the stock, or else the one that has written it. */
+function holderOf(sale: PlannedSale): ReturnType<typeof aimAt> {
+  return aimAt(sale, readsFirst(effective(sale.config)) ? '@reader' : '@payer')
 }
 
 /** Two such orders under one lost lock do harm only if they compete for the last item. */
@@ -56,16 +85,9 @@ function breaksAtLastItem({ stock, lock }: Design): boolean {
 /** Longer than the lock lasts, and if possible shorter than a transaction. */
 function pause(sale: PlannedSale): readonly TimedFault[] {
   const config = effective(sale.config)
-  const at = startOf(sale)
-  const othersMs = breaksAtLastItem(config) ? Math.max(0, soldOutMs(sale) - at) : 0
-  const node = readsFirst(config) ? '@reader' : '@payer'
-  return [{ do: 'pause', node, at, for: config.ttlMs + 350 + othersMs }]
-}
-
-/** The service stays down until a peer has taken over. On some seeds it is back while the sale still goes on. */
-function crash(sale: PlannedSale): readonly TimedFault[] {
-  const downMs = sale.seed % 4 < 2 ? outageMs : restartMs
-  return [{ do: 'crash', node: busiest(sale), at: startOf(sale), for: downMs }]
+  const aim = holderOf(sale)
+  const othersMs = breaksAtLastItem(config) ? Math.max(0, soldOutMs(sale) - aim.at) : 0
+  return [{ do: 'pause', ...aim, for: config.ttlMs + 350 + othersMs }]
 }
 
 /** The Redis servers beside those of the lock. */
@@ -119,9 +141,8 @@ function underSlowHolder(
     const at = Math.max(0, turnOf(sale, config.items) - 200)
     return [{ ...delay, node: '@last-reader', at }, strike('@last-lock', at)]
   }
-  const at = startOf(sale)
-  const node = readsFirst(config) ? '@reader' : '@payer'
-  return [{ ...delay, node, at }, ...servers.map((server) => strike(server, at + 40))]
+  const aim = holderOf(sale)
+  return [{ ...delay, ...aim }, ...servers.map((server) => strike(server, aim.at + 40))]
 }
 
 /** Every Redis restarts at once, with what its settings have kept. */
@@ -149,14 +170,17 @@ function clocks(sale: PlannedSale): readonly TimedFault[] {
   const forward = (node: string, at: Milliseconds): TimedFault => ({ do: 'clock', node, at, jump })
   const leaders = leadersOf(config).map(([leader]) => leader)
   return [
-    { do: 'clock', node: '@payer', at: startOf(sale), jump: -1_000 },
+    { do: 'clock', ...aimAt(sale, '@payer'), jump: -1_000 },
     ...(config.lock === 'none'
       ? leaders.map((node) => forward(node, startOf(sale)))
       : underSlowHolder(sale, leaders, forward)),
   ]
 }
 
-/** An order service loses the databases and the servers of its lock or queue, while buyers still reach it. */
+/**
+ * An order service loses the databases and the servers of its lock or queue, while buyers still reach it. In another
+ * variant its requests arrive and only the replies are lost, and on every fourth seed only some of those.
+ */
 function partition(sale: PlannedSale): readonly TimedFault[] {
   const config = effective(sale.config)
   const layout = redisLayoutOf(config)
@@ -169,8 +193,13 @@ function partition(sale: PlannedSale): readonly TimedFault[] {
     ...(layout?.topology === 'sentinel' ? [...layout.servers, layout.sentinel] : []),
     ...(queue === undefined ? [] : [redisId, queue]),
   ])
-  const groups = [[busiest(sale)], [...servers]]
-  return [{ do: 'partition', groups, at: startOf(sale), for: outageMs }]
+  const { aim, round } = busiest(sale, sale.seed - Math.floor(sale.seed / 4))
+  const { node: to, at } = aim
+  const time = { at, for: outageMs }
+  if (sale.seed % 4 === 0)
+    return Array.from(servers, (from) => ({ do: 'lose', from, to, share: 0.3, ...time }))
+  if (round % 2 === 1) return Array.from(servers, (from) => ({ do: 'cut', from, to, ...time }))
+  return [{ do: 'partition', groups: [[to], [...servers]], ...time }]
 }
 
 /** A script names its buyers, so only in other work can some of them click twice. */
@@ -209,7 +238,7 @@ export const failures: readonly Failure<ShopConfig, ShopOp>[] = [
     faults: (sale) =>
       sale.config.tx === 'local'
         ? undefined
-        : [{ do: 'lose-disk', node: busiest(sale), at: startOf(sale), for: outageMs }],
+        : [{ do: 'lose-disk', ...busiest(sale).aim, for: outageMs }],
   },
   { name: 'random', label: 'Random', faults: () => randomFaults },
 ]

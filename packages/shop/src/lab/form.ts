@@ -36,7 +36,8 @@ export const form: Form<ShopConfig, ShopOp, ShopValue> = {
     atMs: 2_000,
   },
   short: {
-    config: { items: 12 },
+    // With this many, a failed payment and a second click each come just before the last item is sold.
+    config: { items: 11 },
     load: { clients: 4, fromMs: 1_000, perSecond: 16, burst: 3 },
     ...commits,
     healMs: 2_000,

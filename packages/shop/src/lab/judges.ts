@@ -72,7 +72,7 @@ export const judges: readonly Judge<ShopOp, ShopValue>[] = [
 export function isHarm({ kind, name, data }: TraceEvent, { fact }: Verdict): boolean {
   const harm = fact?.['harm']
   if (kind !== 'mark' || !Array.isArray(harm) || harm[0] !== name) return false
-  const { buyer, order } = data as Partial<Write>
+  const { buyer, order } = (data ?? {}) as Partial<Write>
   return buyer === harm[1] && (harm[2] === '' || order === harm[2])
 }
 

@@ -40,7 +40,7 @@ export class RemoteTables {
       const bank = this.#bank(name).resource(mode)
       return {
         begin: async (options) => {
-          const begun = await bank.begin(options)
+          const begun = withEmptyUpdates(await bank.begin(options))
           const branch = mode === 'at' ? committingLocally(begun) : begun
           return { ...branch, session: this.#over(branch.session)[name] }
         },
@@ -90,6 +90,24 @@ export class RemoteTables {
   }
 }
 
+/** A bank refuses a change that is not covered. In SQL that is an `UPDATE` of no row, and its branch can still commit. */
+function withEmptyUpdates(branch: Branch<BankSession>): Branch<BankSession> {
+  let isEmpty = false
+  const session: BankSession = {
+    change: (...change) =>
+      branch.session.change(...change).catch((error: unknown) => {
+        isEmpty = isUncovered(error)
+        throw error
+      }),
+  }
+  return {
+    ...branch,
+    session,
+    changes: () => (isEmpty ? Promise.resolve(undefined) : branch.changes()),
+    commit: () => (isEmpty ? Promise.resolve() : branch.commit()),
+  }
+}
+
 /** As in Seata, each service's part commits locally as soon as it is done, and only the undo log can take it back. */
 function committingLocally(branch: Branch<BankSession>): Branch<BankSession> {
   const session: BankSession = {
@@ -116,12 +134,16 @@ function rethrowRefusal(error: unknown): never {
 }
 
 /** A bank refuses a change that would make a row negative. */
+function isUncovered(error: unknown): boolean {
+  return error instanceof BankRefusal && error.reason === 'why-no-money'
+}
+
 async function isCovered(change: Promise<void>): Promise<boolean> {
   try {
     await change
     return true
   } catch (error) {
-    if (error instanceof BankRefusal && error.reason === 'why-no-money') return false
+    if (isUncovered(error)) return false
     throw error
   }
 }

@@ -76,10 +76,11 @@ function countedWithoutOrder(sale: Sale): Attempt | undefined {
   )
 }
 
-/** An item that is left at the end was free all along, except while an order that was rolled back had it. */
-function soldOutBesideFreeItems(sale: Sale, { left, returned }: Audit): Breach | undefined {
+/** An item is free unless an order has it: from its request on, or only for a while if it was rolled back. */
+function soldOutBesideFreeItems(sale: Sale, { items, taken, returned }: Audit): Breach | undefined {
   if (returned === undefined) return undefined
-  const holds = returned.map((one) => holdOf(sale, one))
+  const kept = taken.map(({ buyer, order }) => ({ buyer, order, heldMs: null }))
+  const holds = [...kept, ...returned].map((one) => holdOf(sale, one))
   const [starts = [], ends = []] = [0, 1].map((side) =>
     holds.map((hold) => hold[side] ?? 0).sort((a, b) => a - b),
   )
@@ -88,14 +89,14 @@ function soldOutBesideFreeItems(sale: Sale, { left, returned }: Audit): Breach |
     if (answer.type !== 'sold-out' || endIndex > sale.auditIndex) continue
     const held =
       partitionPoint(starts, (at) => at <= endedAt) - partitionPoint(ends, (at) => at < invokedAt)
-    if (held < left)
-      return { fact: { say: 'free-items', buyer, n: left - held }, attempts: [attempt] }
+    if (held < items)
+      return { fact: { say: 'free-items', buyer, n: items - held }, attempts: [attempt] }
   }
   return undefined
 }
 
 /**
- * When a returned item may have been away. An order that got a definite answer had taken it before that answer. The
+ * When an item may have been away. An order that got a definite answer had taken it before that answer. The
  * database measured the rest by its own clock, which may run slow.
  */
 function holdOf(sale: Sale, returned: Returned): readonly [from: number, to: number] {
