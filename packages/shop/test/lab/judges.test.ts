@@ -56,6 +56,8 @@ function saleOf({
     orders,
     spent: orders.map(({ buyer }) => [buyer, 30]),
     stuck: [],
+    isOnePerBuyer: true,
+    testOrder: { tries: 0, is: 'served' },
   }
   return { events, audit }
 }
@@ -192,7 +194,29 @@ const mistakes: readonly [
     'lock-stuck',
     ({ events, audit }) => withAudit(events, { ...audit, stuck: [{ at: 'o1', buyer: null }] }),
   ],
+  [
+    "'already ordered' at the first click",
+    'every answer true',
+    'early-duplicate',
+    ({ events, audit }) =>
+      withAudit(
+        [...events, ...served(200, 99, { type: 'duplicate', order: 'x', limit: 1 })],
+        audit,
+      ),
+  ],
 ]
+
+const untouched = {
+  type: 'audited',
+  items: 1,
+  left: 1,
+  taken: [],
+  orders: [],
+  spent: [],
+  stuck: [],
+} as const
+
+const stillQueued = ended(0, 1, 'info', english.say({ say: 'answer-queued' }))
 
 describe("the shop's rules", () => {
   test.prop([sales])('hold in a correct sale, also while buyers still wait', (given) => {
@@ -264,20 +288,51 @@ describe("the shop's rules", () => {
       ],
       {},
     ],
+    [
+      'two orders of one buyer',
+      'ordered-twice',
+      ['a', 'b'].flatMap((order, id) => served(id, 1, { type: 'placed', order, limit: 2 })),
+      {
+        items: 2,
+        left: 0,
+        orders: ['a', 'b'].map((order) => ({ buyer: 1, order })),
+        spent: [[1, 60]],
+        isOnePerBuyer: true,
+      },
+    ],
+    ['a queued request that never ends', 'queued-for-ever', stillQueued, {}],
+    ['a refused test order', 'undersold', [], { testOrder: { tries: 2, is: 'sold-out' } }],
+    [
+      'a failed test order',
+      'sells-nothing',
+      [],
+      { testOrder: { tries: 9, is: 'failed', why: 'busy' } },
+    ],
   ])('find %s', (_, say, events, found) => {
-    const untouched = {
-      type: 'audited',
-      items: 1,
-      left: 1,
-      taken: [],
-      orders: [],
-      spent: [],
-      stuck: [],
-    } as const
     expect(violations(withAudit(events, { ...untouched, ...found }))).toMatchObject([
       { fact: { say } },
     ])
   })
+
+  test('excuse a buyer who gave up polling, if a later poll would end', () => {
+    expect(violations(withAudit(stillQueued, { ...untouched, admitted: [] }))).toEqual([])
+    expect(violations(withAudit(stillQueued, { ...untouched, admitted: [1] }))).toHaveLength(1)
+  })
+
+  test.prop([fc.option(fc.integer({ min: 1, max: 1_000 })), fc.integer({ min: 0, max: 5_000 })])(
+    "excuse 'sold out' by a rolled-back order only while that may have had the item",
+    (heldMs, laterMs) => {
+      const refusal = served(1, 2, { type: 'sold-out', order: 'b', limit: 1 })
+      const history = [
+        ...served(0, 1, { type: 'no-money', order: 'a', limit: 0 }),
+        ...refusal.map((event) => ({ ...event, at: 1_000 * laterMs })),
+      ]
+      const returned = [{ buyer: 1, order: 'a', heldMs }]
+      const found = violations(withAudit(history, { ...untouched, returned })).map(({ by }) => by)
+      if (heldMs === null || laterMs <= heldMs) expect(found).toEqual([])
+      else if (laterMs > 2 * heldMs) expect(found).toEqual(['nothing undersold'])
+    },
+  )
 
   test('leave a sale undecided in which nobody was served, unless a fault explains that', () => {
     const history: Event[] = [

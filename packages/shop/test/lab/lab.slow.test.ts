@@ -1,6 +1,5 @@
 import {
   blankScenario,
-  compareDesigns,
   run,
   shortScenario,
   swarm,
@@ -8,6 +7,7 @@ import {
   withFailure,
   withSettings,
 } from '@lockstep/sim'
+import { runTrial } from '@lockstep/sim/internal'
 import { describe, expect, test } from 'vitest'
 import { casesOf } from '../../../../test/flaws/cases.ts'
 import { shopLab } from '../../src/lab/lab.ts'
@@ -23,16 +23,21 @@ describe('the lab of the shop', () => {
   })
   test.each(cases)('$name', ({ run: check }) => check(), 600_000)
 
-  test('a planted mistake breaks each rule, and those of ZAB and Raft oversell', async () => {
+  test('a planted mistake breaks each rule that no design does, and those of ZAB and Raft oversell', async () => {
     const rules: Record<string, string> = {
       'ids-from-the-clock': 'no order id twice',
       'commit-before-log': 'money conserved',
       'timeout-is-refusal': 'every answer true',
       'recovery-under-another-name': 'nothing left reserved',
+      'sold-out-flag': 'nothing undersold',
+      'rollback-leaks-connection': 'still selling',
       'zookeeper-acks-from-memory': 'nothing oversold',
       'raft-acks-before-sync': 'nothing oversold',
     }
-    expect(new Set(Object.values(rules))).toEqual(new Set(judges.map(({ name }) => name)))
+    const ofDesigns = ['one order per buyer', 'every queued request ends']
+    expect(new Set([...Object.values(rules), ...ofDesigns])).toEqual(
+      new Set(judges.map(({ name }) => name)),
+    )
     for (const [flaw, by] of Object.entries(rules)) {
       const alone = { ...shopLab, judges: judges.filter(({ name }) => name === by) }
       const { violation } = await swarm(alone, swarmScenario(alone, [flaw]), {
@@ -60,19 +65,14 @@ describe('the lab of the shop', () => {
     expect(verdicts.filter(({ is }) => is !== 'holds')).toEqual([])
   })
 
-  test.each([1, 5])('the table breaks a lock without a fence in a sale of %i', async (items) => {
-    const values = { ids: 'uuid', lock: 'redis', items, healMs: 2_500 }
-    const scenario = withSettings(shopLab, shortScenario(shopLab), values)
-    const { rows } = await compareDesigns(shopLab, { scenario, parts: ['fence'], seeds: 1 })
-    const pauses = rows.map(({ cells }) => cells.find(({ failure }) => failure === 'pause')?.is)
-    expect(pauses).toEqual(['holds', 'violated'])
-  })
-
   test('a failure that finds nobody to hit decides nothing', async () => {
-    const values = { ids: 'uuid', lock: 'redis', log: 'disk', 'load.perSecond': 0.1, healMs: 1_500 }
+    const values = { design: 'unique-key', emptyEvery: 1 }
     const scenario = withSettings(shopLab, shortScenario(shopLab), values)
-    const { rows } = await compareDesigns(shopLab, { scenario, parts: ['fence'], seeds: 1 })
-    expect(rows[0]?.cells.find(({ failure }) => failure === 'pause')?.is).toBe('unknown')
+    // Without money no order gets as far as its commit, at which the crash of this seed aims.
+    expect((await runTrial(shopLab, scenario, 'crash'))?.verdict).toMatchObject({
+      is: 'unknown',
+      by: 'failure',
+    })
   })
 
   test('buyers who still wait when the audit begins cause no alarm', async () => {

@@ -1,25 +1,27 @@
 import { fc, test } from '@fast-check/vitest'
 import { blankScenario, execute, writeOut } from '@lockstep/sim'
 import { describe, expect } from 'vitest'
-import { conflictIn } from '../../src/lab/design.ts'
+import { choices, conflictIn, effective } from '../../src/lab/design.ts'
 import { shopLab } from '../../src/lab/lab.ts'
 import { drawDesign } from '../../src/lab/settings.ts'
 import { designs, isSafe, survivesCrashes } from './designs.ts'
 
 const draws = fc.infiniteStream(fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }))
 const anyDesign = fc.constantFrom(...designs)
-const parts = fc.subarray(['ids', 'stock', 'lock', 'fence', 'tx', 'log'] as const)
+const parts = fc.subarray(Object.keys(choices))
 
 describe("a swarm's design", () => {
   test.prop([anyDesign, parts, draws])(
     'keeps the given parts, has no conflict, and is safe whenever they allow it',
     (design, names, stream) => {
-      const given = Object.fromEntries(names.map((name) => [name, design[name]]))
+      const given = Object.fromEntries(
+        Object.entries(design).filter(([name]) => names.includes(name)),
+      )
       const drawn = drawDesign(() => stream.next().value, given)
       expect(drawn).toMatchObject(given)
       expect(conflictIn(drawn)).toBeUndefined()
       if (survivesCrashes(design)) expect(survivesCrashes(drawn)).toBe(true)
-      if (isSafe(design)) expect(drawn.losesDisks).toBe(drawn.log === 'raft')
+      if (isSafe(design)) expect(drawn.losesDisks).toBe(isSafe(drawn))
     },
   )
 
@@ -37,16 +39,18 @@ test('a flaw of a part that the design lacks is refused', () => {
 })
 
 test.prop([anyDesign])('only the servers that a design needs are started', (config) => {
-  const { ids, lock, log } = config
+  const { ids, lock, log, tx, queue } = effective(config)
   const groups = shopLab.groups?.(writeOut(shopLab, { ...blankScenario(shopLab), config })) ?? []
   const needed = {
     service: true,
-    stock: true,
-    account: true,
-    orders: true,
+    database: tx === 'local',
+    stock: tx !== 'local',
+    account: tx !== 'local',
+    orders: tx !== 'local',
+    broker: queue === 'decr' || queue === 'lua',
     ids: ['database', 'redis', 'leaf'].includes(ids),
-    counter: ids === 'redis',
-    redis: ['redis', 'sentinel', 'redlock'].includes(lock),
+    counter: ids.endsWith('redis'),
+    redis: ['plain-redis', 'redis', 'sentinel', 'redlock'].includes(lock) || queue !== 'none',
     zookeeper: lock === 'zookeeper',
     raft: lock === 'etcd' || log === 'raft' || ids === 'snowflake',
   }

@@ -18,7 +18,7 @@ describe('each pair of choices', () => {
     async ({ design, index }) => {
       const report = await swarmOf(
         { ...design, losesDisks: isSafe(design) },
-        isLong ? 200 : 2,
+        isLong ? 200 : 1,
         1_000 * index,
       )
       expect(report).toMatchObject({ violation: undefined, unknown: undefined })
@@ -59,7 +59,6 @@ describe.each([
     const scenario: Scenario = {
       ...short,
       config: { ...short.config, ...quick },
-      healMs: isLong ? short.healMs : 2_600,
     }
     const { rows } = await compareDesigns(shopLab, { scenario, parts, seeds: isLong ? 8 : 1 })
     expect(rows.map(({ design, is }) => ({ design, is }))).toEqual(

@@ -82,8 +82,11 @@ export const distributed: readonly Chapter[] = [
     lessons: [
       'shop-oversold',
       'shop-lock',
+      'shop-unlock-before-commit',
       'shop-lock-lost',
       'shop-fence',
+      'shop-one-order',
+      'shop-counter-queue',
       'shop-transaction',
       'shop-replicated-log',
     ],

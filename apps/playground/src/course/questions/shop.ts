@@ -44,6 +44,29 @@ export const shop: readonly ReviewQuestion[] = [
     },
   },
   {
+    id: 'lock-inside-transaction',
+    lesson: 'shop-unlock-before-commit',
+    step: 'unlock',
+    en: {
+      ask: 'A `@Transactional` method takes a lock, and releases it in `finally`. Why can it oversell?',
+      choices: [
+        'The commit comes after the method has released the lock',
+        'The proxy calls the method before it has taken the lock',
+        'A rollback releases the lock of another running order',
+      ],
+      why: 'The next holder reads before that commit, and sees the old stock.',
+    },
+    zh: {
+      ask: '一个 `@Transactional` 方法在内部加锁，并在 `finally` 中释放。它为什么还会超卖？',
+      choices: [
+        '方法释放锁之后，事务才会提交',
+        '代理还没拿到锁，就调用了方法',
+        '回滚会释放另一个订单持有的锁',
+      ],
+      why: '下一个持有者在提交之前就去读，看到的仍是旧库存。',
+    },
+  },
+  {
     id: 'oversell-with-lock',
     lesson: 'shop-lock-lost',
     step: 'verdict',
@@ -87,6 +110,52 @@ export const shop: readonly ReviewQuestion[] = [
         'ZooKeeper 或 etcd 锁，它们不怕主从切换',
       ],
       why: '根据受影响的行数，就知道买家是否抢到了商品。',
+    },
+  },
+  {
+    id: 'one-order-each',
+    lesson: 'shop-one-order',
+    step: 'verdict',
+    en: {
+      ask: 'What keeps a double click from placing two orders?',
+      choices: [
+        'A unique key on the buyer in the table of orders',
+        'A `SELECT` for the buyer’s order in the same transaction',
+        'A conditional update of the stock before the insert',
+      ],
+      why: 'A `SELECT` does not see the other click’s uncommitted order. The key makes the second `INSERT` wait, and then fail.',
+    },
+    zh: {
+      ask: '怎样防止连点两次生成两个订单？',
+      choices: [
+        '在订单表的买家列上建唯一索引',
+        '在同一事务中先查该买家的订单',
+        '写订单之前先对库存做条件更新',
+      ],
+      why: '`SELECT` 看不到另一次点击尚未提交的订单。唯一索引会让第二条 `INSERT` 先等待，再失败。',
+    },
+  },
+  {
+    id: 'counter-undersells',
+    lesson: 'shop-counter-queue',
+    step: 'verdict',
+    en: {
+      ask: 'A service decrements the counter in Redis, and crashes before it sends the order. What follows?',
+      choices: [
+        'An item stays unsold until the counter is corrected',
+        'An item is sold twice when the service comes back',
+        'Nothing, since Redis undoes it for a closed connection',
+      ],
+      why: 'The counter has lost an item that the database still has. That is underselling.',
+    },
+    zh: {
+      ask: '服务在 Redis 中预减了库存，还没发出消息就崩溃了。结果会怎样？',
+      choices: [
+        '校准计数器之前，有一件卖不出去',
+        '服务恢复之后，有一件会卖两次',
+        '没有影响，连接断开时 Redis 会撤销',
+      ],
+      why: '计数器少了一件，数据库里却还有。这就是少卖。',
     },
   },
   {

@@ -204,6 +204,24 @@ const shop: readonly Solution[] = [
     zh: ['fencing token 或条件更新', '由数据库检查每次写入。', '只能保护一个数据库。'],
   },
   {
+    lesson: 'shop-one-order',
+    en: [
+      'Unique key',
+      'The database refuses a second order.',
+      'Every buyer still waits for one row.',
+    ],
+    zh: ['唯一索引', '由数据库拒绝第二个订单。', '所有买家仍在等同一行。'],
+  },
+  {
+    lesson: 'shop-counter-queue',
+    en: [
+      'Counter and queue',
+      'Redis keeps most buyers from the database.',
+      'The counter can drift from the stock.',
+    ],
+    zh: ['预减库存加队列', '由 Redis 挡住多数买家。', '计数器可能与库存不一致。'],
+  },
+  {
     lesson: 'shop-transaction',
     en: [
       'Distributed transaction',
