@@ -87,9 +87,9 @@ export function withoutSettingsOf(
 /** A heal would cut a fault short, and the run would then decide nothing about it. */
 function endOf(faults: Scenario['faults']): Milliseconds {
   const ends = (isProfile(faults) ? [] : faults).map((fault) =>
-    fault.for === undefined || fault.lasts === true
+    fault.lasts === true
       ? 0
-      : fault.at + (namesIn(fault).some(isRole) ? roleWaitMs : 0) + fault.for,
+      : fault.at + (namesIn(fault).some(isRole) ? roleWaitMs : 0) + (fault.for ?? 1),
   )
   return Math.ceil(Math.max(0, ...ends))
 }

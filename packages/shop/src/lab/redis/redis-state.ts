@@ -6,6 +6,7 @@ interface Entry {
   readonly fields: readonly string[]
   /** Who has received it. */
   consumer?: string
+  isAcknowledged?: boolean
 }
 
 /** How long an `XREADGROUP` may wait; `undefined` for a command that does not. */
@@ -62,9 +63,8 @@ export class RedisState {
         return this.entries.size
       case 'XREADGROUP':
         return this.#read(rest[0] ?? '', words.at(-2) ?? '', words.at(-1) === '>')
-      // The shop deletes an entry in the script that acknowledges it.
       case 'XACK':
-        return Number(this.entries.get(rest[0] ?? '')?.consumer !== undefined)
+        return this.#acknowledge(this.entries.get(rest[0] ?? ''))
       case 'XDEL':
         this.onChange(words)
         return Number(this.entries.delete(value))
@@ -80,9 +80,16 @@ export class RedisState {
     return counter
   }
 
+  #acknowledge(entry: Entry | undefined): number {
+    if (entry?.consumer === undefined || entry.isAcknowledged === true) return 0
+    entry.isAcknowledged = true
+    return 1
+  }
+
   #read(consumer: string, key: string, isNew: boolean): RedisReply {
     for (const [id, entry] of this.entries) {
-      if (entry.consumer !== (isNew ? undefined : consumer)) continue
+      if (entry.isAcknowledged === true || entry.consumer !== (isNew ? undefined : consumer))
+        continue
       entry.consumer = consumer
       return [[key, [[id, entry.fields]]]]
     }
