@@ -18,7 +18,14 @@ describe('the lab of the shop', () => {
   const cases = casesOf(shopLab, {
     runs: 20,
     flawRuns: 40,
-    rareMarks: ['refused an old token', 'refused a late try', 'gave up', 'undone'],
+    rareMarks: [
+      'refused an old token',
+      'refused a late try',
+      'gave up',
+      'undone',
+      'looked for an order',
+      'inserted a second order',
+    ],
     survives: ['crash', 'pause', 'partition', 'lose-disk', 'clock'],
   })
   test.each(cases)('$name', ({ run: check }) => check(), 600_000)
