@@ -31,8 +31,8 @@ export function raceFileOf(design: Design, situation: Situation): RaceFile {
     after: [...(design.redis === 'lock' ? ['POST /expire-lock'] : []), 'POST /audit'],
     invariant: 'select holds from rules',
     ...faults[situation],
-    // The restart is a fault, and takes its share of the usual bound of 2.
-    ...(situation === 'redis' && { bound: 1 }),
+    // With a third request and a second deviation, a search that finds nothing takes minutes.
+    bound: requests.length > 2 && situation !== 'nothing' ? 1 : 2,
     timeLimitMs: 1_800_000,
   }
 }
