@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { hasServer, inDirectory, temporaryDirectory } from '@lockstep/servers'
 import { afterAll, beforeAll, describe, test } from 'vitest'
 import { lockstep } from '../command.ts'
-import { compileDesigns, expectVerdict, hasJava } from './race-designs/search.ts'
-import { cellNamed } from './race-designs/verdicts.ts'
+import { compileDesigns, expectVerdict, hasJava } from './design-search.ts'
+import { cellNamed } from '../race/real-verdicts.ts'
 
 const classes = await temporaryDirectory('lockstep-designs-')
 afterAll(() => classes.remove())

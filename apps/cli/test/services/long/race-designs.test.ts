@@ -1,7 +1,7 @@
 import { hasServer, temporaryDirectory } from '@lockstep/servers'
 import { afterAll, beforeAll, describe, test, vi } from 'vitest'
-import { compileDesigns, expectVerdict, hasJava } from '../race-designs/search.ts'
-import { cells } from '../race-designs/verdicts.ts'
+import { compileDesigns, expectVerdict, hasJava } from '../design-search.ts'
+import { cells } from '../../race/real-verdicts.ts'
 
 const classes = await temporaryDirectory('lockstep-designs-')
 afterAll(() => classes.remove())

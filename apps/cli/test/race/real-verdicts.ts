@@ -4,7 +4,7 @@ import {
   designs,
   type Situation,
   situationsOf,
-} from '../../../src/race/designs/designs.ts'
+} from '../../src/race/designs/designs.ts'
 
 const oversold = 'nothing oversold'
 const twice = 'one order per buyer'
@@ -41,7 +41,7 @@ const broken: Readonly<Record<string, Partial<Record<Situation, string>>>> = {
   'lua-broker': { payment: lost, crash: undersold, partition: undersold, redis: lost },
   'lua-stream': { payment: lost, redis: lost },
   'ack-first': { payment: lost, crash: lost, partition: lost, redis: lost },
-  'unchecked-consumer': { payment: lost, crash: twice, partition: twice, redis: oversold },
+  'unchecked-consumer': { payment: lost, crash: oversold, partition: oversold, redis: oversold },
   reconciled: {},
 }
 

@@ -6,12 +6,12 @@ import { promisify } from 'node:util'
 import { type RaceFile, race, raceReport } from '@lockstep/race'
 import { findProgram, inDirectory, isAvailable } from '@lockstep/servers'
 import type { TestContext } from 'vitest'
-import { classOf } from '../../../src/race/designs/designs.ts'
-import { writeDesignFolder } from '../../../src/race/designs/folder.ts'
-import { findJdbcDriver } from '../../../src/race/jdbc-driver.ts'
-import type { Cell } from './verdicts.ts'
+import { classOf } from '../../src/race/designs/designs.ts'
+import { writeDesignFolder } from '../../src/race/designs/folder.ts'
+import { findJdbcDriver } from '../../src/race/jdbc-driver.ts'
+import type { Cell } from '../race/real-verdicts.ts'
 
-const java = join(import.meta.dirname, '../../../../../packages/shop/java')
+const java = join(import.meta.dirname, '../../../../packages/shop/java')
 const driver = await findJdbcDriver()
 
 export const hasJava: boolean = isAvailable(

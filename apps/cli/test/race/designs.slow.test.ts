@@ -1,0 +1,16 @@
+import { shopLab } from '@lockstep/shop/lab'
+import { compareDesigns } from '@lockstep/sim'
+import { expect, test } from 'vitest'
+import { designs, situations } from '../../src/race/designs/designs.ts'
+import { cells } from './real-verdicts.ts'
+
+test.for(designs)('the simulator judges $name as real servers do', async (design) => {
+  const { rows } = await compareDesigns(shopLab, { parts: ['design'], designs: [design.name] })
+  const simulated = rows[0].cells
+    .filter(({ failure, is }) => situations.includes(failure) && is !== 'inapplicable')
+    .map(({ failure, is, shown }) => [failure, is === 'violated' ? shown.verdict.by : is])
+  const real = cells
+    .filter((cell) => cell.design === design)
+    .map(({ situation, broken }) => [situation, broken ?? 'holds'])
+  expect(Object.fromEntries(simulated)).toEqual(Object.fromEntries(real))
+})
