@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 import { globSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
+import { cp, readFile, writeFile } from 'node:fs/promises'
 import { delimiter, join } from 'node:path'
 import { promisify } from 'node:util'
 import { type RaceFile, race, raceReport } from '@lockstep/race'
@@ -10,6 +10,13 @@ import { classOf } from '../../src/race/designs/designs.ts'
 import { writeDesignFolder } from '../../src/race/designs/folder.ts'
 import { findJdbcDriver } from '../../src/race/jdbc-driver.ts'
 import type { Cell } from '../race/real-verdicts.ts'
+
+/** A change to a design's source, and the rule that it breaks. */
+interface Mistake {
+  readonly right: string
+  readonly wrong: string
+  readonly broken: string
+}
 
 const java = join(import.meta.dirname, '../../../../packages/shop/java')
 const driver = await findJdbcDriver()
@@ -27,36 +34,48 @@ export async function compileDesigns(classes: string): Promise<void> {
   await promisify(execFile)('javac', [...flags, '-d', classes, ...sources], { cwd: java })
 }
 
-/**
- * Searches with the cell's race file, as `--design` writes it, and expects the recorded verdict. The replicas start from
- * compiled classes. Where a rule should break, the invariant is that rule alone, so that no other can stand in for it.
- */
-export function expectVerdict(
-  { design, situation, broken }: Cell,
-  classes: string,
+/** Searches with the cell's race file, and expects the recorded verdict. The replicas start from compiled classes. */
+export function expectVerdict(cell: Cell, classes: string, context: TestContext): Promise<void> {
+  const classPath = [classes, driver].join(delimiter)
+  const start = `java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "${classPath}" Server ${classOf(cell.design)}`
+  return inDirectory(async (directory) => {
+    await writeDesignFolder(cell.design, directory)
+    await expectSearch(cell, { directory, start }, context)
+  })
+}
+
+/** Changes the design's source as a user would, and expects that the cell's search finds the rule broken. */
+export function expectCaught(cell: Cell, mistake: Mistake, context: TestContext): Promise<void> {
+  return inDirectory(async (directory) => {
+    await writeDesignFolder(cell.design, directory)
+    await cp(driver ?? '', join(directory, 'lib/driver.jar'))
+    const path = join(directory, `${classOf(cell.design)}.java`)
+    await writeFile(path, (await readFile(path, 'utf8')).replace(mistake.right, mistake.wrong))
+    await expectSearch({ ...cell, broken: mistake.broken }, { directory }, context)
+  })
+}
+
+/** Where a rule should break, the invariant is that rule alone, so that no other can stand in for it. */
+async function expectSearch(
+  { situation, broken }: Cell,
+  fields: { readonly directory: string; readonly start?: string },
   { annotate, expect, signal }: TestContext,
 ): Promise<void> {
-  return inDirectory(async (directory) => {
-    await writeDesignFolder(design, directory)
-    const file: RaceFile = JSON.parse(await readFile(join(directory, `${situation}.json`), 'utf8'))
-    const classPath = [classes, driver].join(delimiter)
-    const result = await race(
-      {
-        ...file,
-        directory,
-        start: `java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "${classPath}" Server ${classOf(design)}`,
-        settleMs: 500,
-        ...(broken !== undefined && { invariant: `${file.invariant} where name = '${broken}'` }),
-      },
-      { signal, replays: 2 },
-    )
-    const { schedules, faults, servers } = result.coverage
-    await annotate(`${result.verdict} after ${schedules} schedules on ${servers.join(' and ')}`)
-    expect(result.verdict, raceReport(result)).toBe(
-      broken === undefined ? 'nothing-found' : 'violated',
-    )
-    // A design without a TTL has nothing to expire. Every other fault must have struck.
-    for (const [fault, count] of Object.entries(faults))
-      if (broken === undefined && fault !== 'expire') expect(count, fault).toBeGreaterThan(0)
-  })
+  const path = join(fields.directory, `${situation}.json`)
+  const file: RaceFile = JSON.parse(await readFile(path, 'utf8'))
+  const invariant =
+    broken === undefined ? file.invariant : `${file.invariant} where name = '${broken}'`
+  const result = await race(
+    { ...file, ...fields, invariant, settleMs: 500 },
+    { signal, replays: 2 },
+  )
+  const { schedules, faults, servers } = result.coverage
+  await annotate(`${result.verdict} after ${schedules} schedules on ${servers.join(' and ')}`)
+  expect(result.verdict, raceReport(result)).toBe(
+    broken === undefined ? 'nothing-found' : 'violated',
+  )
+  if (broken !== undefined) return
+  // A design without a TTL has nothing to expire. Every other fault must have struck.
+  for (const [fault, count] of Object.entries(faults))
+    if (fault !== 'expire') expect(count, fault).toBeGreaterThan(0)
 }

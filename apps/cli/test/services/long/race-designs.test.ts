@@ -1,10 +1,27 @@
 import { hasServer, temporaryDirectory } from '@lockstep/servers'
 import { afterAll, beforeAll, describe, test, vi } from 'vitest'
-import { compileDesigns, expectVerdict, hasJava } from '../design-search.ts'
-import { cells } from '../../race/real-verdicts.ts'
+import { compileDesigns, expectCaught, expectVerdict, hasJava } from '../design-search.ts'
+import { cellNamed, cells } from '../../race/real-verdicts.ts'
 
 const classes = await temporaryDirectory('lockstep-designs-')
 afterAll(() => classes.remove())
+
+/** In cells that hold. No design breaks the first two rules, so only a mistake shows that they can break. */
+const mistakes = [
+  { cell: 'unique-key, crash', right: '@Transactional', wrong: '', broken: 'money conserved' },
+  {
+    cell: 'reconciled, redis',
+    right: '"unknown, try again"',
+    wrong: '"queued"',
+    broken: 'every queued request ends',
+  },
+  {
+    cell: 'reconciled, payment',
+    right: '> 0) return;',
+    wrong: '== 0) return;',
+    broken: 'nothing undersold',
+  },
+]
 
 // Each search has its own servers, and up to four JVMs.
 vi.setConfig({ maxConcurrency: 3 })
@@ -17,5 +34,9 @@ describe.skipIf(!hasJava || !hasServer('mariadb') || !hasServer('redis'))(
 
     for (const cell of cells)
       test(`${cell.name}`, (context) => expectVerdict(cell, classes.path, context))
+
+    for (const mistake of mistakes)
+      test(`a planted mistake in ${mistake.cell} breaks '${mistake.broken}'`, (context) =>
+        expectCaught(cellNamed(mistake.cell), mistake, context))
   },
 )
