@@ -1,7 +1,9 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { labNamed } from '@lockstep/playground/areas'
 import { inDirectory } from '@lockstep/servers'
-import { writeOut } from '@lockstep/sim'
+import { planDesigns, writeOut } from '@lockstep/sim'
+import { partsOf } from '@lockstep/sim/internal'
 import { expect, test } from 'vitest'
 import { resolveSwarm } from '../src/swarm-options.ts'
 import { inProcess } from './in-process.ts'
@@ -66,6 +68,12 @@ test('the printed table names the broken rule, and a failure that does not apply
     '1',
   )
   expect(stdout).toMatch(/^unsafe .*breaks '.+does not apply/m)
+})
+
+test("all of the shop's parts can be combined", () => {
+  const shop = labNamed('shop')
+  const parts = partsOf(shop).map(({ name }) => name)
+  expect(planDesigns(shop, { parts }).designs.length).toBeGreaterThan(1_000)
 })
 
 test('run computes a failure for the design, and says which part fell back', async () => {
