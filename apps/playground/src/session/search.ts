@@ -195,7 +195,7 @@ function candidatesFor(
   // A named failure may be the same profile, so these runs take further seeds.
   const further = seeded(designLimits.usualSeeds + drawnRuns.most).slice(designLimits.usualSeeds)
   // They meet the failures that are only settings, such as a double click, in turn.
-  const ofClients = (lab.form?.failures ?? []).filter(({ config }) => config !== undefined)
+  const ofClients = (lab.form?.failures ?? []).filter((one) => one.config !== undefined)
   const drawn = further.map((one, index) => {
     const failure = ofClients[index % (ofClients.length + 1)]
     const base = (failure && trialScenario(lab, one, failure.name)) ?? longEnough(lab, one)

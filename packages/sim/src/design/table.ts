@@ -104,7 +104,7 @@ export async function fillTable(
     seed: (scenario.seed + offset) >>> 0,
   })
   const tryCell = async (index: number, column: number, offset: number): Promise<void> => {
-    const { failure, trials } = rows[index]?.cells[column] as DesignCell
+    const { failure, trials } = (rows[index] as DesignRow).cells[column] as DesignCell
     const trial = await runTrial(scenarioOf(index, offset), failure)
     const isDecided = trial === undefined ? offset === 0 : trial.verdict.is === 'violated'
     const made = trial === undefined ? trials : [...trials, trial]
@@ -117,9 +117,10 @@ export async function fillTable(
     const throughput = await measure?.(scenarioOf(index, 0))
     if (throughput !== undefined) change(index, (row) => ({ ...row, throughput }))
   }
+  const indexes = [...designs.keys()]
   const tasks: Task[] = [
-    ...designs.flatMap((_, index) => failures.map((_, column) => () => tryCell(index, column, 0))),
-    ...designs.map((_, index) => () => measureRow(index)),
+    ...indexes.flatMap((index) => failures.map((_, column) => () => tryCell(index, column, 0))),
+    ...indexes.map((index) => () => measureRow(index)),
   ]
   onProgress?.(rows, done, all)
   await runAll(tasks, concurrency)

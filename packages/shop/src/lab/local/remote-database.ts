@@ -1,5 +1,5 @@
 /** The one database over the lab's network. */
-import type { Milliseconds, Port } from '@lockstep/process'
+import type { Message, Milliseconds, Port } from '@lockstep/process'
 import type { LocalDatabase, LocalTables, Standing } from '../../local/local-tables.ts'
 import { type Order, Refusal } from '../../order.ts'
 import { type Config, testBuyer, timeoutsOf, waitTimeoutMs } from '../config.ts'
@@ -101,8 +101,8 @@ export class RemoteDatabase implements LocalDatabase {
   }
 
   /** `waitMs` is how long the server may wait, for a row or for its disk. */
-  #call<Sent extends { readonly type: string }>(
-    request: Sent,
+  #call(
+    request: Message & Readonly<Record<string, unknown>>,
     waitMs: Milliseconds = 0,
   ): Promise<LocalReply | undefined> {
     const timeoutMs = timeoutsOf(this.#config).database + waitMs

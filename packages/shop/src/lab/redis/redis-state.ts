@@ -35,7 +35,7 @@ export class RedisState {
 
   /** Throws an `Error` for a command that it does not know. It never blocks. */
   call(words: readonly string[]): RedisReply {
-    const [name, key = '', value = '', ...rest] = words
+    const [name = '', key = '', value = '', ...rest] = words
     switch (name) {
       case 'EVAL': {
         const [keys, values] = [rest.slice(0, Number(value)), rest.slice(Number(value))]
