@@ -11,7 +11,7 @@ export const designLimits: {
   readonly combinations: number
   readonly seeds: number
   readonly usualSeeds: number
-} = { combinations: 100_000, seeds: 1_000, usualSeeds: 8 }
+} = { combinations: 150_000, seeds: 1_000, usualSeeds: 8 }
 
 /** The rows and columns of a table of designs. */
 export interface DesignPlan {
