@@ -11,6 +11,10 @@ test.for(designs)('the simulator judges $name as real servers do', async (design
     .map(({ failure, is, shown }) => [failure, is === 'violated' ? shown.verdict.by : is])
   const real = cells
     .filter((cell) => cell.design === design)
-    .map(({ situation, broken }) => [situation, broken ?? 'holds'])
+    // A run of the simulator ends at the first rule that breaks, and that may be any of them.
+    .map(({ situation, broken }) => [
+      situation,
+      expect.toBeOneOf(broken.length > 0 ? broken : ['holds']),
+    ])
   expect(Object.fromEntries(simulated)).toEqual(Object.fromEntries(real))
 })

@@ -12,36 +12,43 @@ const lost = 'every answer true'
 const undersold = 'nothing undersold'
 
 const everywhere = {
-  nothing: oversold,
-  'double-click': oversold,
-  payment: oversold,
-  pause: oversold,
-  crash: oversold,
-  partition: oversold,
-  redis: oversold,
+  nothing: [oversold],
+  'double-click': [oversold, twice],
+  payment: [oversold],
+  pause: [oversold],
+  crash: [oversold],
+  partition: [oversold],
+  redis: [oversold],
 }
+/** The buyer was told 'placed', and the counter keeps the item of an order that never comes. */
+const dropped = [lost, undersold]
 
-/** A rule that each design breaks, by situation. In the other situations, all rules hold. */
-const broken: Readonly<Record<string, Partial<Record<Situation, string>>>> = {
+/** Rules that each design breaks, by situation. In the other situations, all rules hold. */
+const broken: Readonly<Record<string, Partial<Record<Situation, readonly string[]>>>> = {
   'check-then-decrement': everywhere,
   synchronized: everywhere,
   'unlock-before-commit': everywhere,
-  'redis-lock': { 'double-click': twice, pause: oversold, redis: oversold },
-  'conditional-update': { 'double-click': twice },
-  'for-update': { 'double-click': twice },
-  version: { 'double-click': twice },
-  'look-for-order': { 'double-click': twice },
+  'redis-lock': { 'double-click': [twice], pause: [oversold], redis: [oversold] },
+  'conditional-update': { 'double-click': [twice] },
+  'for-update': { 'double-click': [twice] },
+  version: { 'double-click': [twice] },
+  'look-for-order': { 'double-click': [twice] },
   'unique-key': {},
   'counter-queue': {
-    'double-click': undersold,
-    payment: undersold,
-    crash: undersold,
-    partition: undersold,
+    'double-click': [undersold],
+    payment: [undersold],
+    crash: [undersold],
+    partition: [undersold],
   },
-  'lua-broker': { payment: lost, crash: undersold, partition: undersold, redis: lost },
-  'lua-stream': { payment: lost, redis: lost },
-  'ack-first': { payment: lost, crash: lost, partition: lost, redis: lost },
-  'unchecked-consumer': { payment: lost, crash: oversold, partition: oversold, redis: oversold },
+  'lua-broker': { payment: dropped, crash: [undersold], partition: [undersold], redis: [lost] },
+  'lua-stream': { payment: dropped, redis: [lost] },
+  'ack-first': { payment: dropped, crash: dropped, partition: dropped, redis: [lost] },
+  'unchecked-consumer': {
+    payment: dropped,
+    crash: [oversold, twice],
+    partition: [oversold, twice],
+    redis: [oversold, lost],
+  },
   reconciled: {},
 }
 
@@ -50,8 +57,8 @@ export interface Cell {
   readonly name: string
   readonly design: Design
   readonly situation: Situation
-  /** A rule that some schedule breaks, or undefined if all hold. */
-  readonly broken: string | undefined
+  /** Rules that some schedule breaks. It is empty only if all hold. */
+  readonly broken: readonly string[]
 }
 
 export const cells: readonly Cell[] = designs.flatMap((design) =>
@@ -59,7 +66,7 @@ export const cells: readonly Cell[] = designs.flatMap((design) =>
     name: `${design.name}, ${situation}`,
     design,
     situation,
-    broken: broken[design.name]?.[situation],
+    broken: broken[design.name]?.[situation] ?? [],
   })),
 )
 

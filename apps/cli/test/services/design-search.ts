@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import { type RaceFile, race, raceReport } from '@lockstep/race'
 import { findProgram, inDirectory, isAvailable } from '@lockstep/servers'
 import type { TestContext } from 'vitest'
-import { classOf } from '../../src/race/designs/designs.ts'
+import { classOf, type Situation } from '../../src/race/designs/designs.ts'
 import { writeDesignFolder } from '../../src/race/designs/folder.ts'
 import { findJdbcDriver } from '../../src/race/jdbc-driver.ts'
 import type { Cell } from '../race/real-verdicts.ts'
@@ -40,7 +40,8 @@ export function expectVerdict(cell: Cell, classes: string, context: TestContext)
   const start = `java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "${classPath}" Server ${classOf(cell.design)}`
   return inDirectory(async (directory) => {
     await writeDesignFolder(cell.design, directory)
-    await expectSearch(cell, { directory, start }, context)
+    for (const rule of cell.broken.length > 0 ? cell.broken : [undefined])
+      await expectSearch(cell.situation, rule, { directory, start }, context)
   })
 }
 
@@ -51,13 +52,14 @@ export function expectCaught(cell: Cell, mistake: Mistake, context: TestContext)
     await cp(driver ?? '', join(directory, 'lib/driver.jar'))
     const path = join(directory, `${classOf(cell.design)}.java`)
     await writeFile(path, (await readFile(path, 'utf8')).replace(mistake.right, mistake.wrong))
-    await expectSearch({ ...cell, broken: mistake.broken }, { directory }, context)
+    await expectSearch(cell.situation, mistake.broken, { directory }, context)
   })
 }
 
 /** Where a rule should break, the invariant is that rule alone, so that no other can stand in for it. */
 async function expectSearch(
-  { situation, broken }: Cell,
+  situation: Situation,
+  broken: string | undefined,
   fields: { readonly directory: string; readonly start?: string },
   { annotate, expect, signal }: TestContext,
 ): Promise<void> {

@@ -16,7 +16,7 @@ describe.skipIf(!hasJava || !hasServer('mariadb') || !hasServer('redis'))(
   () => {
     beforeAll(() => compileDesigns(classes.path))
 
-    for (const name of ['unique-key, nothing', 'ack-first, crash'])
+    for (const name of ['unique-key, nothing', 'lua-broker, crash'])
       test(`${name} has its recorded verdict`, (context) =>
         expectVerdict(cellNamed(name), classes.path, context))
 
@@ -30,7 +30,7 @@ describe.skipIf(!hasJava || !hasServer('mariadb') || !hasServer('redis'))(
         await writeFile(path, JSON.stringify({ ...file, settleMs: 300 }))
         const search = /^ +npx lockstep (race .*)$/m.exec(steps.stdout)[1].split(' ')
         const { stdout, stderr } = await lockstep([...search, '--json'], { cwd })
-        expect(stdout, stderr).toContain(`violated: ${cellNamed('redis-lock, pause').broken}`)
+        expect(stdout, stderr).toContain(`violated: ${cellNamed('redis-lock, pause').broken[0]}`)
         expect(JSON.parse(stdout)).toMatchObject({
           verdict: 'violated',
           finding: { fault: 'expire' },

@@ -27,13 +27,13 @@ const mistakes = [
 vi.setConfig({ maxConcurrency: 3 })
 
 describe.skipIf(!hasJava || !hasServer('mariadb') || !hasServer('redis'))(
-  'every design has its recorded verdicts on MariaDB or MySQL',
+  'every design in every situation, on MariaDB or MySQL',
   { concurrent: true, timeout: 2_400_000 },
   () => {
     beforeAll(() => compileDesigns(classes.path))
 
     for (const cell of cells)
-      test(`${cell.name}`, (context) => expectVerdict(cell, classes.path, context))
+      test(`${cell.name} has its recorded verdict`, (context) => expectVerdict(cell, classes.path, context))
 
     for (const mistake of mistakes)
       test(`a planted mistake in ${mistake.cell} breaks '${mistake.broken}'`, (context) =>
