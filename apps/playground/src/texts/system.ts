@@ -18,6 +18,7 @@ export const system = {
     all: (from: string, to: string) => `${from} is cut off from ${to}`,
   },
   rules: 'Rules',
+  checkedLater: 'checked at the end',
   soFar: (verdict: string) => `So far: ${verdict}`,
   standing: {
     holds: 'holds',
@@ -31,6 +32,7 @@ export const system = {
   noRequest: 'Play the run to follow a request through all parts.',
   noSpans: 'No part of it has finished yet.',
   running: 'in progress',
+  unfinished: 'unfinished',
   previous: 'Previous request',
   next: 'Next request',
   slowest: 'Slowest',

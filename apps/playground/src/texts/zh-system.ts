@@ -18,6 +18,7 @@ export const systemZh: typeof system = {
     all: (from, to) => `“${from}”与“${to}”之间的网络已断开`,
   },
   rules: '规则',
+  checkedLater: '结束时检查',
   soFar: (verdict) => `到目前为止：${verdict}`,
   standing: {
     holds: '通过',
@@ -31,6 +32,7 @@ export const systemZh: typeof system = {
   noRequest: '开始播放，就能跟踪一个请求经过的每个环节。',
   noSpans: '还没有环节完成。',
   running: '处理中',
+  unfinished: '未完成',
   previous: '上一个请求',
   next: '下一个请求',
   slowest: '最慢',
