@@ -33,7 +33,8 @@ describe.skipIf(!hasJava || !hasServer('mariadb') || !hasServer('redis'))(
     beforeAll(() => compileDesigns(classes.path))
 
     for (const cell of cells)
-      test(`${cell.name} has its recorded verdict`, (context) => expectVerdict(cell, classes.path, context))
+      test(`${cell.name} has its recorded verdict`, (context) =>
+        expectVerdict(cell, classes.path, context))
 
     for (const mistake of mistakes)
       test(`a planted mistake in ${mistake.cell} breaks '${mistake.broken}'`, (context) =>
