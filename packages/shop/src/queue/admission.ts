@@ -7,7 +7,7 @@ import { keys, type Redis } from './redis.ts'
 export type Counting = 'decr' | 'lua' | 'stream'
 
 /** Redis runs a script atomically, so two clicks cannot both pass the check of the buyer. */
-export const admitScript = `
+const admitScript = `
 if redis.call('SISMEMBER', KEYS[2], ARGV[1]) == 1 then return 'duplicate' end
 if tonumber(redis.call('GET', KEYS[1])) <= 0 then return 'sold-out' end
 redis.call('DECR', KEYS[1])

@@ -9,12 +9,12 @@ export interface Delivery {
 }
 
 /** How long a consumer waits for a new entry before it looks at its pending ones again. */
-export const blockMs: Milliseconds = 1_000
+const blockMs: Milliseconds = 1_000
 
 const group = 'services'
 
 /** One script, because an entry that is acknowledged and never deleted would keep the stream from being empty. */
-export const acknowledgeScript = `
+const acknowledgeScript = `
 redis.call('XACK', KEYS[1], ARGV[1], ARGV[2])
 return redis.call('XDEL', KEYS[1], ARGV[2])`
 

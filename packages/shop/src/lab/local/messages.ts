@@ -24,7 +24,7 @@ export interface EndRequest extends Request {
 }
 
 /** A read outside of every transaction. */
-export interface StandingRequest extends Request {
+interface StandingRequest extends Request {
   readonly type: 'Standing'
   readonly buyer: number
 }
