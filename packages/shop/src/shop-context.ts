@@ -42,13 +42,14 @@ export function shopContext(
       }
     },
   }
+  // A bean is named after its class by default, and the page's minifier gives several classes one name.
   return new ApplicationContext({
     beans: [
       autoProxyCreator(),
-      existing(Aspect, tracing),
-      component(OrderSteps, [constant(parts)]),
+      existing(Aspect, tracing, { name: 'tracing' }),
+      component(OrderSteps, [constant(parts)], { name: 'orderSteps' }),
       ...ofDesign,
-      component(OrderService, [OrderSteps, Checkout]),
+      component(OrderService, [OrderSteps, Checkout], { name: 'orderService' }),
     ],
   })
 }

@@ -35,6 +35,9 @@ describe.skipIf(!findChromium())('the shop, on a static host,', () => {
     expect(await page.getByRole('button', { name: /\.java$/ }).count()).toBe(0)
     await page.getByRole('button', { name: 'Previous design' }).click()
     await page.getByRole('button', { name: 'CheckThenDecrement.java' }).waitFor()
+    // This design has the most beans, whose classes the minifier renames.
+    await choose(page, 'design', 'lua-stream')
+    await verdict(page, 'holds').waitFor()
     expect(errors).toEqual([])
     await page.close()
   })

@@ -175,7 +175,7 @@ export class OrderNode implements Process {
       nextKey,
     })
     this.#global = global
-    return [beanMethod(Checkout, [OrderSteps], (steps) => global.open(steps))]
+    return [beanMethod(Checkout, [OrderSteps], (steps) => global.open(steps), { name: 'checkout' })]
   }
 
   #connect(re: number): Connected {

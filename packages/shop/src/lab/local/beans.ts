@@ -29,13 +29,20 @@ export function localBeans(
 ): readonly BeanDefinition[] {
   const { stock, workMs, perBuyer, unlock } = config
   return [
-    component(LocalSteps, [constant({ stock, checkRisk: () => port.sleep(workMs) })]),
-    beanMethod(Checkout, [OrderSteps, LocalSteps], (steps, local) => {
-      const sell = selling(steps, local, perBuyer === 'lookup')
-      return unlock === 'before-commit'
-        ? lockInsideCheckout(database, sell, steps)
-        : localCheckout(database, sell)
+    component(LocalSteps, [constant({ stock, checkRisk: () => port.sleep(workMs) })], {
+      name: 'localSteps',
     }),
+    beanMethod(
+      Checkout,
+      [OrderSteps, LocalSteps],
+      (steps, local) => {
+        const sell = selling(steps, local, perBuyer === 'lookup')
+        return unlock === 'before-commit'
+          ? lockInsideCheckout(database, sell, steps)
+          : localCheckout(database, sell)
+      },
+      { name: 'checkout' },
+    ),
     ...queueBeans(port, config, database),
   ]
 }
@@ -53,9 +60,11 @@ function queueBeans(
   const queue = new OrderQueue(broker, port.id)
   const parts = { counting, answer, redis, queue, database }
   return [
-    beanMethod(OrderQueue, [], () => queue),
-    component(Admission, [constant(counting), constant(redis), OrderQueue]),
-    component(QueuedOrderService, [OrderSteps, Admission, constant(parts)]),
+    beanMethod(OrderQueue, [], () => queue, { name: 'orderQueue' }),
+    component(Admission, [constant(counting), constant(redis), OrderQueue], { name: 'admission' }),
+    component(QueuedOrderService, [OrderSteps, Admission, constant(parts)], {
+      name: 'queuedOrderService',
+    }),
   ]
 }
 
