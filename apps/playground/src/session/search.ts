@@ -177,31 +177,35 @@ export class Search {
 
 /**
  * The open run, so that no search clears a design which that run breaks. Then each named failure under the seeds of
- * the table of designs, and the swarm's faults without its settings.
+ * the table of designs, the clients' failures in the open run, and the swarm's faults without its settings.
  */
 function candidatesFor(
   lab: Lab,
   open: Scenario,
 ): Readonly<Record<'named' | 'drawn', readonly Scenario[]>> {
-  const short = shortScenario(lab, withoutFailureSettings(lab, open))
+  const calm = withoutFailureSettings(lab, open)
+  const short = shortScenario(lab, calm)
+  const ofClients = (lab.form?.failures ?? []).filter((one) => one.config !== undefined)
+  // What such a failure leaks, a short run may not use up.
+  const large = ofClients.flatMap(({ name }) => trialScenario(lab, calm, name) ?? [])
   const seeded = (length: number): Scenario[] =>
     Array.from({ length }, (_, offset) => ({ ...short, seed: (short.seed + offset) >>> 0 }))
   const named = seeded(designLimits.usualSeeds).flatMap((scenario) =>
     (lab.form?.failures ?? []).flatMap(({ name }) => trialScenario(lab, scenario, name) ?? []),
   )
   const { faults } = lab.scenario
-  if (!isProfile(faults)) return { named: [open, ...named], drawn: [] }
+  const first = [open, ...named, ...large]
+  if (!isProfile(faults)) return { named: first, drawn: [] }
   const profile = { ...faults, settings: false }
   // A named failure may be the same profile, so these runs take further seeds.
   const further = seeded(designLimits.usualSeeds + drawnRuns.most).slice(designLimits.usualSeeds)
-  // They meet the failures that are only settings, such as a double click, in turn.
-  const ofClients = (lab.form?.failures ?? []).filter((one) => one.config !== undefined)
+  // They meet the clients' failures in turn.
   const drawn = further.map((one, index) => {
     const failure = ofClients[index % (ofClients.length + 1)]
     const base = (failure && trialScenario(lab, one, failure.name)) ?? longEnough(lab, one)
     return { ...base, faults: profile }
   })
-  return { named: [open, ...named], drawn }
+  return { named: first, drawn }
 }
 
 /**

@@ -145,6 +145,7 @@ const types = {
   break: true,
   plan: true,
   trial: true,
+  throughput: true,
   find: true,
   sweep: true,
   words: true,

@@ -16,7 +16,8 @@ public class Reconciled implements OrderService {
 
   public String buy(int buyer) {
     Object reply = redis.eval(RESERVE, List.of("counter", "buyers", "queue"), List.of(buyer));
-    if (!reply.equals("ok")) throw new Refusal(reply.toString());
+    if (reply.equals("sold out")) throw new Refusal("sold out");
+    // A second click polls too, because the first one may still fail.
     return "queued";
   }
 

@@ -19,5 +19,8 @@ union all select 'every answer true',
 -- Buyer 9 comes only if the database has an item left.
 union all select 'nothing undersold',
   not exists (select * from answers where buyer = 9 and answer = 'sold out')
+union all select 'still selling',
+  not exists (select * from answers where buyer = 9
+    and answer not in ('placed', 'queued', 'sold out'))
 union all select 'every queued request ends',
   not exists (select * from answers where request = 'poll' and answer = 'queued');

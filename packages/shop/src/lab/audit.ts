@@ -5,6 +5,7 @@ import {
   leaseMs,
   openingBalance,
   type ShopConfig,
+  shopConfig,
   timeoutsOf,
   waitTimeoutMs,
 } from './config.ts'
@@ -12,7 +13,7 @@ import { buyersOf, tableNames } from './database.ts'
 import type { LocalReply } from './local/messages.ts'
 import type { Contents, Returned, Workload, Write } from './messages.ts'
 import type { Keys } from './redis/messages.ts'
-import { databaseId, queueServerOf } from './servers.ts'
+import { databaseId, queueServerOf, redisId } from './servers.ts'
 
 /** A branch in a database, an order in a service or a queue, or without a buyer the lock that a service holds. */
 interface Unfinished {
@@ -46,6 +47,8 @@ export interface Audit {
   readonly returned?: readonly Returned[]
   /** The buyers whom Redis remembers, in a design whose poll asks for that. */
   readonly admitted?: readonly number[]
+  /** The buyers whom Redis remembers, although their orders never reached the queue. */
+  readonly lockedOut?: readonly number[]
   /** It was placed after this reading. */
   readonly testOrder?: TestOrder
 }
@@ -57,7 +60,9 @@ export function longestOrderMs(config: ShopConfig): Milliseconds {
   const { waitMs, timeoutMs, workMs } = config
   const recoveryMs =
     config.tx === 'local' ? waitTimeoutMs(config) + 2 * timeoutMs : 4 * leaseMs(config)
-  return Math.max(2 * waitMs + 2 * timeoutMs + workMs, recoveryMs)
+  // Each lost message costs the timeout of its request, and an ensemble's client repeats it.
+  const lostMs = 2 * Math.max(0, timeoutsOf(config).ensemble - timeoutsOf(shopConfig).ensemble)
+  return Math.max(2 * waitMs + 2 * timeoutMs + workMs, recoveryMs) + lostMs
 }
 
 /**
@@ -76,12 +81,16 @@ export async function audit(
   const longestMs = longestOrderMs(config)
   let changedMs = port.elapsed()
   let before: string | undefined
+  let leftBefore: number | undefined
   let firstSeen = new Map<string, Milliseconds>()
   for (;;) {
     const reading = await read(port, nodes, config)
     const nowMs = port.elapsed()
     if (reading !== undefined) {
-      const { stuck } = reading.audit
+      const { stuck, left } = reading.audit
+      // One consumer may lose to another again and again, so a queue that still sells is not stuck.
+      if (left !== leftBefore && stuck.some(({ isQueued }) => isQueued)) firstSeen.clear()
+      leftBefore = left
       const seenMs = (one: Unfinished): Milliseconds => firstSeen.get(keyOf(one)) ?? nowMs
       const byAge = stuck.toSorted((a, b) => seenMs(a) - seenMs(b))
       const [oldest] = byAge
@@ -114,11 +123,13 @@ async function read(
   const [tables, services, queues] = await Promise.all([
     readTables(ask, config),
     ask<Workload>(nodes),
-    ask<Keys>(queueServer === undefined ? [] : [queueServer]),
+    ask<Keys>(queueServer === undefined ? [] : [...new Set([queueServer, redisId])]),
   ])
   const [stock, accounts, orders] = tables ?? []
   if (!stock || !accounts || !orders || !services || !queues) return undefined
   const [queue] = queues
+  const admitted = queues.at(-1)?.admitted ?? []
+  const queued = new Set(queue?.queued)
   const stuck = [
     // Only the oldest entry counts, since a long queue is not stuck while it moves.
     ...(queueServer === undefined || typeof queue?.first !== 'number'
@@ -146,8 +157,12 @@ async function read(
       .filter(([, amount]) => amount !== 0),
     stuck,
     ...(config.perBuyer !== 'any' && { isOnePerBuyer: true }),
-    ...(queue === undefined && { returned: stock.returned }),
-    ...(queue !== undefined && config.queue === 'stream' && { admitted: queue.admitted }),
+    ...(queue === undefined
+      ? { returned: stock.returned }
+      : {
+          lockedOut: admitted.filter((buyer) => !queued.has(buyer)),
+        }),
+    ...(config.queue === 'stream' && { admitted }),
   }
   return { audit: found, version: JSON.stringify([found, services.map((one) => one.version)]) }
 }

@@ -7,7 +7,7 @@ import {
   UuidV4,
 } from '@lockstep/idgen'
 import { connectCounterRedis, connectIdDatabase } from '@lockstep/idgen/lab'
-import { type Locks, raftLocks, storedLocks } from '@lockstep/lock'
+import { type Locks, type LockStore, raftLocks, storedLocks } from '@lockstep/lock'
 import { connectRedisLocks, type RedisConnection } from '@lockstep/lock/lab'
 import { zabLocks } from '@lockstep/lock/zab'
 import {
@@ -45,6 +45,18 @@ export async function untilOpen<Opened>(
     } catch {
       await port.sleep(retryMs)
     }
+  }
+}
+
+/** Like `SET NX PX`: nobody renews the lock, and its holder does not notice when it expires. */
+function withoutRenewal(store: LockStore): LockStore {
+  return {
+    ask: (claim, waits) => store.ask(claim, waits),
+    extend: () => Promise.resolve(true),
+    leave: (claim) => store.leave(claim),
+    listen: (client, onWake) => store.listen(client, onWake),
+    holderOf: (resource) => store.holderOf(resource),
+    close: () => store.close(),
   }
 }
 
@@ -122,8 +134,14 @@ export class Connections {
     const port = this.#port
     const client = { clock: port, randomness: this.#randomness, client: port.id }
     if (lock === 'etcd') return raftLocks({ ...client, raft: this.raft, sessionMs: ttlMs })
-    if (lock !== 'zookeeper')
-      return this.#redis && storedLocks({ ...client, store: this.#redis.store })
+    if (this.#redis !== undefined) {
+      const { store } = this.#redis
+      return storedLocks({
+        ...client,
+        store: lock === 'plain-redis' ? withoutRenewal(store) : store,
+      })
+    }
+    if (lock !== 'zookeeper') return undefined
     const session = { nodes: zookeeperIds, sessionTimeoutMs: ttlMs, ...this.#timeouts }
     return zabLocks({ ...client, connect: () => new TreeClient(port, session) })
   }

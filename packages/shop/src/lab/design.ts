@@ -121,7 +121,7 @@ export function conflictIn(given: GivenDesign): Conflict | undefined {
 
 const reasons = {
   'one-database': 'The shop has this only with one database and a local transaction',
-  queue: 'A buyer polls for their one order, so a queue needs that limit',
+  queue: 'With a queue, each buyer polls for their only order',
   'no-lock': 'Without a lock there is no token to check',
   'no-token': 'A lock inside one process issues no token',
   conditional: 'A conditional update is right whoever holds the lock',

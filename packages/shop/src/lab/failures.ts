@@ -30,6 +30,8 @@ export const randomFaults: FaultProfile = {
 /** Longer than the lease of a decision log under the default settings, so that a peer takes over. */
 const outageMs: Milliseconds = 1_500
 const restartMs: Milliseconds = 10
+/** Behind so long a risk check, the time of a later order is hard to predict. */
+const slowWorkMs: Milliseconds = 100
 
 /** When one of the first buyers comes, and another one for each seed. */
 function startOf(sale: PlannedSale): Milliseconds {
@@ -42,7 +44,7 @@ function aimAt(
   node: string,
 ): { readonly node: string; readonly at: Milliseconds } {
   const { workMs } = sale.config
-  if (workMs < 100) return { node, at: startOf(sale) }
+  if (workMs < slowWorkMs) return { node, at: startOf(sale) }
   const isAfterCheck = node === '@payer' || node === '@committer'
   return { node, at: arrivalOf(sale, 1) + (isAfterCheck ? workMs : 0) }
 }
@@ -82,9 +84,17 @@ function breaksAtLastItem({ stock, lock }: Design): boolean {
   return stock === 'check-then-decrement' && lock !== 'none'
 }
 
+/** A little before the order for the last item. */
+function lastItemAt(sale: PlannedSale): Milliseconds {
+  return Math.max(0, turnOf(sale, sale.config.items) - 200)
+}
+
 /** Longer than the lock lasts, and if possible shorter than a transaction. */
 function pause(sale: PlannedSale): readonly TimedFault[] {
   const config = effective(sale.config)
+  // With one service, nobody sells the other items during its pause.
+  if (breaksAtLastItem(config) && sale.seed % 2 === 0 && config.workMs < slowWorkMs)
+    return [{ do: 'pause', node: '@last-reader', at: lastItemAt(sale), for: config.ttlMs + 350 }]
   const aim = holderOf(sale)
   const othersMs = breaksAtLastItem(config) ? Math.max(0, soldOutMs(sale) - aim.at) : 0
   return [{ do: 'pause', ...aim, for: config.ttlMs + 350 + othersMs }]
@@ -138,7 +148,7 @@ function underSlowHolder(
   const config = effective(sale.config)
   const delay = { do: 'pause', for: config.ttlMs / 2 } as const
   if (breaksAtLastItem(config) && mastersOf(redisLayoutOf(config)).length === 1) {
-    const at = Math.max(0, turnOf(sale, config.items) - 200)
+    const at = lastItemAt(sale)
     return [{ ...delay, node: '@last-reader', at }, strike('@last-lock', at)]
   }
   const aim = holderOf(sale)
@@ -168,7 +178,8 @@ function clocks(sale: PlannedSale): readonly TimedFault[] {
   const config = effective(sale.config)
   const jump = Math.max(5_000, 2 * config.ttlMs)
   const forward = (node: string, at: Milliseconds): TimedFault => ({ do: 'clock', node, at, jump })
-  const leaders = leadersOf(config).map(([leader]) => leader)
+  const masters = config.lock === 'redlock' ? mastersOf(redisLayoutOf(config)) : ['@redis-leader']
+  const leaders = leadersOf(config).flatMap(([one]) => (one === '@redis-leader' ? masters : one))
   return [
     { do: 'clock', ...aimAt(sale, '@payer'), jump: -1_000 },
     ...(config.lock === 'none'
@@ -207,14 +218,26 @@ function hasDrawnBuyers({ load, work }: PlannedSale): boolean {
   return load !== undefined || !('script' in work)
 }
 
+function looksUnderLock({ perBuyer, lock }: Design): boolean {
+  return perBuyer === 'lookup' && lock !== 'none'
+}
+
+/** A lock keeps two clicks apart for only as long as it lasts, so there the first one is slow. */
+function doubleClick(sale: PlannedSale): readonly TimedFault[] | undefined {
+  const config = effective(sale.config)
+  if (!hasDrawnBuyers(sale) || config.perBuyer === 'any') return undefined
+  if (!looksUnderLock(config)) return []
+  const { node } = holderOf(sale)
+  return [{ do: 'pause', node, at: arrivalOf(sale, 1), for: config.ttlMs + 350 }]
+}
+
 export const failures: readonly Failure<ShopConfig, ShopOp>[] = [
   { name: 'nothing', label: 'Nothing', faults: () => [] },
   {
     name: 'double-click',
     label: 'Double click',
-    faults: (sale) =>
-      hasDrawnBuyers(sale) && effective(sale.config).perBuyer !== 'any' ? [] : undefined,
-    config: () => ({ doubleClickEvery: 3 }),
+    faults: doubleClick,
+    config: ({ config }) => ({ doubleClickEvery: looksUnderLock(effective(config)) ? 1 : 3 }),
   },
   {
     name: 'payment',

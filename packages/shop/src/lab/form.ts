@@ -5,7 +5,7 @@ import { failures } from './failures.ts'
 import { namedDesigns } from './named-designs.ts'
 import { parts } from './parts.ts'
 import { undrawnRoles } from './roles.ts'
-import { soldOutMs } from './schedule.ts'
+import { neededMs } from './schedule.ts'
 import { nthClick, type ShopOp, type ShopValue } from './work.ts'
 
 const answers: Partial<Record<ShopValue['type'], string>> = {
@@ -43,7 +43,7 @@ export const form: Form<ShopConfig, ShopOp, ShopValue> = {
     healMs: 2_000,
     quietMs: 100,
   },
-  neededMs: soldOutMs,
+  neededMs,
   throughput: {
     label: 'Orders taken per second',
     mark: 'took an order',

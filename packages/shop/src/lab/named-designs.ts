@@ -46,7 +46,7 @@ export const namedDesigns: readonly NamedDesign<ShopConfig>[] = [
   usual(
     'redis-lock',
     'Redis lock',
-    'The lock is around the transaction, and is released after the commit.',
+    'The lock is around the transaction, and is released after the commit. Nobody renews its TTL.',
     { ...naive, lock: 'plain-redis' },
   ),
   {

@@ -9,7 +9,7 @@ export const parts: readonly SettingDeclaration<ShopConfig>[] = [
     label: 'Taking from the stock',
     isCompared: true,
     choices: {
-      'check-then-decrement': 'Check, then decrement',
+      'check-then-decrement': 'Check, then n − 1',
       'read-then-write': 'Read, then write',
       conditional: 'UPDATE … WHERE n > 0',
       'for-update': 'FOR UPDATE',
@@ -25,8 +25,8 @@ export const parts: readonly SettingDeclaration<ShopConfig>[] = [
     choices: {
       none: 'None',
       synchronized: 'synchronized',
-      'plain-redis': 'Redis',
-      redis: 'Redis, fsync always',
+      'plain-redis': 'Redis, fixed TTL',
+      redis: 'Redis, watchdog, fsync',
       sentinel: 'Sentinel',
       redlock: 'RedLock',
       zookeeper: 'ZooKeeper',
@@ -75,7 +75,7 @@ export const parts: readonly SettingDeclaration<ShopConfig>[] = [
   },
   {
     name: 'ack',
-    label: 'Acknowledgement',
+    label: 'Consumer’s ack',
     applies: appliesIn.ack,
     choices: { before: 'Before the transaction', after: 'After the commit' },
   },
@@ -89,7 +89,7 @@ export const parts: readonly SettingDeclaration<ShopConfig>[] = [
     name: 'tx',
     label: 'Transaction',
     choices: {
-      local: 'Local, one database',
+      local: 'Local',
       none: 'None',
       xa: 'XA',
       at: 'AT',

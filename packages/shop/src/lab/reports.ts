@@ -6,6 +6,7 @@ import { writeMarks } from './database.ts'
 import type { Design } from './design.ts'
 import { lessonOn } from './lessons-on.ts'
 import { brokerId, counterId, databaseId, redisId } from './servers.ts'
+import { shortId } from './short-id.ts'
 
 /** The sentence of each mark that the event list shows. */
 const codes: ReadonlyMap<string, string> = new Map([
@@ -54,6 +55,7 @@ export const marks: readonly string[] = [
 interface MarkData {
   readonly token?: number
   readonly highest?: number
+  readonly order?: string
 }
 
 /** Describes an event; `undefined` omits it from the event list. */
@@ -62,8 +64,9 @@ export function report(event: TraceEvent): Fact | undefined {
   if (kind !== 'mark') return commonReport(event)
   const say = codes.get(name)
   if (say === undefined) return undefined
-  const { token = 0, highest = 0, ...fields } = (data ?? {}) as MarkData
-  return { ...fields, say, node, token: tokenNumber(token), highest: tokenNumber(highest) }
+  const { token = 0, highest = 0, order = '', ...fields } = (data ?? {}) as MarkData
+  const tokens = { token: tokenNumber(token), highest: tokenNumber(highest) }
+  return { ...fields, say, node, order: shortId(order), ...tokens }
 }
 
 /** The step on whose behalf a database emits a mark. */

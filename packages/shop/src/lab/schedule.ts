@@ -1,6 +1,6 @@
 /** When the buyers of a sale come, so that a failure strikes among them and a search waits for the last item. */
 import type { Milliseconds } from '@lockstep/process'
-import type { Scenario } from '@lockstep/sim'
+import { isProfile, type Scenario } from '@lockstep/sim'
 import { firstArrivals } from '@lockstep/sim/internal'
 import type { ShopConfig } from './config.ts'
 import { effective } from './design.ts'
@@ -35,4 +35,14 @@ export function turnOf(sale: PlannedSale, n: number): Milliseconds {
 export function soldOutMs(sale: PlannedSale): Milliseconds {
   const { items } = sale.config
   return Math.max(turnOf(sale, items), arrivalOf(sale, items + lateBuyers)) + 1
+}
+
+/** Until when a search needs buyers. What a Redis has forgotten shows only if a whole sale follows its restart. */
+export function neededMs(sale: PlannedSale): Milliseconds {
+  const { queue, ids } = effective(sale.config)
+  const forgets = queue !== 'none' || ids === 'plain-redis'
+  const restarts = (forgets && !isProfile(sale.faults) ? sale.faults : []).flatMap((fault) =>
+    fault.do === 'crash' && !fault.node.startsWith('@') ? [fault.at + (fault.for ?? 0)] : [],
+  )
+  return soldOutMs(sale) + Math.max(0, ...restarts.map((atMs) => atMs - arrivalOf(sale, 1)))
 }

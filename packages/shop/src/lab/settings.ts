@@ -51,7 +51,7 @@ function inOneDatabase(choose: Choose, given: Partial<ShopConfig>, perBuyer: Des
   const isQueued = given.answer !== undefined || given.ack !== undefined || 'reconciles' in given
   const isLocked = given.unlock !== undefined || (given.lock ?? 'none') !== 'none'
   const queue = choose('queue', (one) =>
-    isQueued ? one !== 'none' : one === 'none' || (!isLocked && perBuyer !== 'any'),
+    one === 'none' ? !isQueued : one !== 'lua' && (isQueued || (!isLocked && perBuyer !== 'any')),
   )
   return {
     tx: 'local',

@@ -35,9 +35,12 @@ export class QueuedOrderService {
       if (this.#parts.counting !== 'stream') await this.#admission.enqueue(order)
       return { is: this.#parts.answer, order: id }
     } catch (error) {
-      return error instanceof Refusal
-        ? { is: 'refused', order: id, reason: error.reason }
-        : { is: 'in-doubt', order: id }
+      if (!(error instanceof Refusal)) return { is: 'in-doubt', order: id }
+      // A second click polls too, because the first one may still fail.
+      const polls = error.reason === 'duplicate' && this.#parts.answer === 'queued'
+      return polls
+        ? { is: 'queued', order: id }
+        : { is: 'refused', order: id, reason: error.reason }
     }
   }
 

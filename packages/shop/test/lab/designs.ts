@@ -15,7 +15,8 @@ export function survivesCrashes(design: Design) {
   const { stock, fence, tx, ids, perBuyer, queue, answer, ack, reconciles } = effective(design)
   const guardsStock = fence || ['conditional', 'for-update', 'version'].includes(stock)
   const guardsBuyer = perBuyer === 'any' || perBuyer === 'unique-key'
-  const hasSoundQueue = queue === 'none' || (answer === 'queued' && ack === 'after' && reconciles)
+  const hasSoundQueue =
+    queue === 'none' || (queue !== 'lua' && answer === 'queued' && ack === 'after' && reconciles)
   return guardsStock && guardsBuyer && hasSoundQueue && tx !== 'none' && ids !== 'plain-redis'
 }
 

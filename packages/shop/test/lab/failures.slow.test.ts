@@ -19,8 +19,9 @@ const shortWith = (values: Values) => withSettings(shopLab, shortScenario(shopLa
 
 /** The first run of a cell that does not hold. */
 async function firstFinding(values: Values, failure: string, seeds = 8) {
-  for (let seed = 1; seed <= seeds; seed++) {
-    const trial = await runTrial(shopLab, { ...shortWith(values), seed }, failure)
+  const short = shortWith(values)
+  for (let seed = short.seed; seed < short.seed + seeds; seed++) {
+    const trial = await runTrial(shopLab, { ...short, seed }, failure)
     if (trial?.verdict.is !== 'holds') return trial
   }
   return undefined
@@ -43,6 +44,14 @@ describe('a failure breaks the rule that it is known for', () => {
     [{ design: 'redis-lock' }, 'pause', over],
     [{ design: 'redis-lock', ttlMs: 20_000 }, 'pause', over],
     [{ design: 'redis-lock', workMs: 200 }, 'pause', over],
+    [{ design: 'redis-lock', workMs: 600 }, 'nothing', over],
+    [{ design: 'redis-lock', nodes: 1 }, 'pause', over],
+    [{ design: 'look-for-order', lock: 'redis' }, 'double-click', twice],
+    [{ design: 'reconciled', queue: 'lua' }, 'crash', under],
+    [{ design: 'unchecked-consumer' }, 'leader', over],
+    [{ design: 'lua-stream' }, 'leader', lost],
+    [{ design: 'unique-key', ids: 'plain-redis' }, 'leader', 'no order id twice'],
+    [{ ...unfenced, lock: 'redlock' }, 'clock', over],
     [{ design: 'redis-lock' }, 'redis', over],
     [{ design: 'redis-lock' }, 'clock', over],
     [{ design: 'look-for-order' }, 'double-click', twice],
@@ -69,6 +78,9 @@ describe('a failure breaks the rule that it is known for', () => {
   test.each<readonly [Values, string]>([
     [{ design: 'synchronized', nodes: 1 }, 'nothing'],
     [{ design: 'redis-lock', lock: 'redis' }, 'redis'],
+    [{ design: 'redis-lock', lock: 'redis', workMs: 600, items: 2 }, 'nothing'],
+    [{ design: 'unique-key', requestTimeoutMs: 30_000, seed: 4 }, 'partition'],
+    [{ design: 'reconciled', stock: 'version', workMs: 500, items: 40 }, 'nothing'],
     [{ design: 'zookeeper-lock' }, 'clock'],
     [{ design: 'unique-key', ids: 'redis' }, 'redis'],
     [{ ...small, perBuyer: 'unique-key' }, 'double-click'],

@@ -58,7 +58,7 @@ export interface DesignRow {
   readonly p50Ms: Milliseconds | null
   readonly p99Ms: Milliseconds | null
   /**
-   * The share of requests that were answered and not rejected, from 0 to 1, under the worst failure. Drawn faults
+   * The share of requests that were answered and not rejected, from 0 to 1, under the worst failure and the first seed. Drawn faults
    * do not count: they spread over a design's servers, so they differ between the rows.
    */
   readonly availability: number | null
@@ -189,9 +189,9 @@ function safetyOf(cells: readonly DesignCell[]): DesignRow['is'] {
   return has('holds') && !has('unknown') ? 'safe' : 'undecided'
 }
 
-function availabilityOf({ trials }: DesignCell): number | undefined {
-  const listed = trials.filter(({ scenario }) => !isProfile(scenario.faults))
-  const sum = (figure: 'count' | 'answered'): number =>
-    listed.reduce((before, { total }) => before + total[figure], 0)
-  return sum('count') === 0 ? undefined : sum('answered') / sum('count')
+/** Only the first run counts, because a cell that is violated has no later ones. */
+function availabilityOf({ trials: [first] }: DesignCell): number | undefined {
+  if (first === undefined || isProfile(first.scenario.faults)) return undefined
+  const { count, answered } = first.total
+  return count === 0 ? undefined : answered / count
 }

@@ -5,7 +5,6 @@
 import { type Milliseconds, worded } from '@lockstep/process'
 import { withOneFinalRead } from './edits.ts'
 import { roleWaitMs } from '../faults/faults.ts'
-import { isRole, namesIn } from '../faults/targets.ts'
 import type { Failure } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
 import type { Scenario } from '../scenario.ts'
@@ -84,12 +83,10 @@ export function withoutSettingsOf(
   return { ...scenario, config: Object.fromEntries(kept) }
 }
 
-/** A heal would cut a fault short, and the run would then decide nothing about it. */
+/** A heal would cut a fault short, and the run would then decide nothing about it. The load also meets what follows. */
 function endOf(faults: Scenario['faults']): Milliseconds {
   const ends = (isProfile(faults) ? [] : faults).map((fault) =>
-    fault.lasts === true
-      ? 0
-      : fault.at + (namesIn(fault).some(isRole) ? roleWaitMs : 0) + (fault.for ?? 1),
+    fault.lasts === true ? 0 : fault.at + roleWaitMs + (fault.for ?? 1),
   )
   return Math.ceil(Math.max(0, ...ends))
 }

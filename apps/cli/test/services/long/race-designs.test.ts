@@ -6,9 +6,10 @@ import { cellNamed, cells } from '../../race/real-verdicts.ts'
 const classes = await temporaryDirectory('lockstep-designs-')
 afterAll(() => classes.remove())
 
-/** In cells that hold. No design breaks the first two rules, so only a mistake shows that they can break. */
+/** In cells that hold. No design breaks the first three rules, so only a mistake shows that they can break. */
 const mistakes = [
   { cell: 'unique-key, crash', right: '@Transactional', wrong: '', broken: 'money conserved' },
+  { cell: 'unique-key, nothing', right: 'paid == 0', wrong: 'paid >= 0', broken: 'still selling' },
   {
     cell: 'reconciled, redis',
     right: '"unknown, try again"',

@@ -19,6 +19,8 @@ export interface Keys extends Reply {
   readonly type: 'Keys'
   /** The buyers in the set. */
   readonly admitted: readonly number[]
+  /** The buyers of all entries that the stream has had. */
+  readonly queued: readonly number[]
   /** The buyer of the stream's oldest entry. */
   readonly first: number | null
 }

@@ -17,6 +17,7 @@ export class SaleRedis implements Process<CommandReply | Keys, Words> {
   readonly #use: RedisUse
   readonly #state: RedisState
   readonly #deliveries = new FirstDeliveries()
+  readonly #queued = new Set<number>()
   /** The read in which each consumer waits. Its timer has the consumer's name. */
   readonly #blocked = new Map<NodeId, Command>()
 
@@ -27,7 +28,10 @@ export class SaleRedis implements Process<CommandReply | Keys, Words> {
   }
 
   start({ entries }: RecoveredState<Words, unknown>): void {
-    for (const command of entries) this.#state.call(command)
+    for (const command of entries) {
+      this.#state.call(command)
+      if (command[0] === 'XADD') this.#queued.add(buyerIn(command[4]))
+    }
     this.#state.onChange = (command) => this.#onChange(command)
   }
 
@@ -80,15 +84,19 @@ export class SaleRedis implements Process<CommandReply | Keys, Words> {
     if (this.#use === 'broker') this.#context.append(command)
     const [name, , , , json] = command
     const { counter: count } = this.#state
-    if (name === 'XADD') this.#context.mark('queued an order', { buyer: buyerIn(json) })
-    else if (name === 'SET') this.#context.mark('corrected the counter', { count })
+    if (name === 'XADD') {
+      const buyer = buyerIn(json)
+      this.#queued.add(buyer)
+      this.#context.mark('queued an order', { buyer })
+    } else if (name === 'SET') this.#context.mark('corrected the counter', { count })
     else if (name === 'DECR' && count >= 0) this.#context.mark('counted down', { count })
   }
 
   #keys(re: number): Keys {
     const [oldest] = this.#state.entries.values()
     const first = oldest === undefined ? null : buyerIn(oldest.fields[1])
-    return { type: 'Keys', re, admitted: Array.from(this.#state.members, Number), first }
+    const admitted = Array.from(this.#state.members, Number)
+    return { type: 'Keys', re, admitted, queued: [...this.#queued], first }
   }
 }
 

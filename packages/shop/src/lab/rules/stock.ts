@@ -51,7 +51,7 @@ export function nothingUndersold(sale: Sale): Finding {
   const { left, testOrder } = audit
   const early = soldOutBesideFreeItems(sale, audit)
   if (early !== undefined) return early
-  if (testOrder?.is !== 'sold-out') return { say: 'holds-offered' }
+  if (testOrder?.is !== 'sold-out') return lockedOutBuyer(sale, audit) ?? { say: 'holds-offered' }
   const what = { say: 'undersold', left }
   const cause = countedWithoutOrder(sale)
   if (cause === undefined) return { fact: what, attempts: [] }
@@ -61,6 +61,12 @@ export function nothingUndersold(sale: Sale): Finding {
     attempts: sale.attemptsOf(buyer),
     harm: { mark: 'asked the counter', buyer },
   }
+}
+
+function lockedOutBuyer(sale: Sale, { lockedOut: [buyer] = [] }: Audit): Breach | undefined {
+  if (buyer === undefined) return undefined
+  const harm = { mark: 'asked the counter', buyer }
+  return { fact: { say: 'locked-out', buyer }, attempts: sale.attemptsOf(buyer), harm }
 }
 
 /** The first attempt that may have got past the counter, and that no order of its own answers. */

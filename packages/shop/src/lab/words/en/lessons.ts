@@ -101,7 +101,7 @@ export const lessons: AreaWords['experiments'] = {
     ],
     elsewhere: ['Redisson: `RLock` around the service method, outside `@Transactional`'],
     differs:
-      'This run is the library’s lock, which also queues its waiters, renews itself and issues a fencing token. Plain `SET NX PX` does none of that.',
+      'This run is the library’s lock without its renewal. It also queues its waiters and issues a fencing token, which plain `SET NX PX` does not.',
     topics: [{ name: 'Lock on the stock', also: ['flash sale with a lock'], isOnMap: true }],
   },
   'shop-unlock-before-commit': {

@@ -87,7 +87,7 @@ export const sentences: Sentences = {
   'error-ended': 'transaction has ended',
   'ask-audit': 'audit',
   'short-audited': 'audit result',
-  'short-placed': 'placed',
+  'short-placed': 'order placed',
   'short-in-doubt': 'in doubt',
   'short-sold-out': 'sold out',
   'short-no-money': 'no money',
@@ -146,7 +146,7 @@ export const sentences: Sentences = {
 
   'holds-stock': 'Nothing is oversold: {sold} of {items} sold',
   'holds-money': 'Money is conserved: {paid} paid, all of it for orders',
-  'holds-ids': 'No id twice among {n} {n?order|orders}',
+  'holds-ids': 'No id twice among {n} order {n?id|ids}',
   'holds-answers': '{n} true {n?answer|answers}, {unknown} unknown',
   served: '{n} of {all} {all?buyer|buyers} got an order, or a final no',
   'holds-one-each': 'No buyer has two orders',
@@ -161,7 +161,7 @@ export const sentences: Sentences = {
     '{what}. The order of buyer {buyer} read {read} and wrote {after}, when the stock was already down to {before}',
   'below-zero':
     '{what}. The order of buyer {buyer} decremented the stock after the last item had gone',
-  'ordered-twice': 'Buyer {buyer} has {n} orders, and may have one',
+  'ordered-twice': 'Buyer {buyer} has {n} orders, but the limit is one',
   'paid-without-order': 'Buyer {buyer} paid {paid}, and has no order',
   'paid-wrong': 'Buyer {buyer} has {n} {n?order|orders} worth {due}, and paid {paid}',
   'id-twice': 'The orders of buyer {first} and buyer {buyer} both have the id {order}',
@@ -173,6 +173,8 @@ export const sentences: Sentences = {
   undersold: 'Undersold: a new buyer is told ‘sold out’, and {left} {left?item is|items are} left',
   'counted-for':
     '{what}. The counter lost an item to a request of buyer {buyer} that placed no order',
+  'locked-out':
+    'Buyer {buyer} is locked out: the order never reached the queue, and Redis’s set refuses another',
   'free-items':
     'Undersold: buyer {buyer} was told ‘sold out’ while at least {n} {n?item was|items were} free',
   'queued-for-ever':

@@ -79,7 +79,7 @@ export const lessons: AreaWords['experiments'] = {
     ],
     elsewhere: ['Redisson：用 `RLock` 包住业务方法，并且放在 `@Transactional` 之外'],
     differs:
-      '这次运行用的是本库的锁，它还会让等待者排队、自动续期并发放 fencing token。单纯的 `SET NX PX` 没有这些功能。',
+      '这次运行用的是本库的锁，但关闭了续期。它还会让等待者排队并发放 fencing token，单纯的 `SET NX PX` 没有这些功能。',
     topics: [{ name: '给库存加锁', also: ['秒杀加锁'], isOnMap: true }],
   },
   'shop-unlock-before-commit': {

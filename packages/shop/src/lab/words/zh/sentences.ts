@@ -168,6 +168,7 @@ export const sentences: Sentences = {
   'early-duplicate': '买家 {buyer} 第一次下单就被告知不能重复下单',
   undersold: '少卖：还剩 {left} 件，新来的买家却被告知已售罄',
   'counted-for': '{what}。买家 {buyer} 的一次请求预减了库存，却没有生成订单',
+  'locked-out': '买家 {buyer} 被挡在门外：订单从未进入队列，Redis 的集合却不允许再次下单',
   'free-items': '少卖：买家 {buyer} 被告知已售罄，而此时至少还有 {n} 件可卖',
   'queued-for-ever': '买家 {buyer} 一直被告知排队中，而队列里已经没有这个订单',
   'never-consumed': '买家 {buyer} 的订单始终留在队列里',
