@@ -46,7 +46,7 @@ export function designLines(lab: Lab, designs: DesignTable): readonly string[] {
     ...table([head, ...body]),
     '',
     `A cell names the rule that broke within ${counted(seeds, 'seed')} from ${scenario.seed}. Runs that hold are evidence, and no proof.`,
-    `Latency is ${timed}without a fault. Availability is under the worst failure, apart from random faults.`,
+    `Latency is ${timed}without a fault. Availability counts the answers that did not wait for a fault's end, under the worst failure apart from random faults.`,
     ...(throughput === undefined
       ? []
       : [`The last column is from one more run, under heavy load and without a fault.${cap}`]),

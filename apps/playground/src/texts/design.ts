@@ -58,7 +58,7 @@ export const design = {
       timedLatency: (answer: string) =>
         `Latency is that of the answer “${answer}”, without a fault.`,
       availability:
-        'Availability is the share of requests that were answered and not rejected, under the worst failure apart from random faults.',
+        'Availability is the share of requests that were answered without waiting for the fault’s end, and not rejected, under the worst failure apart from random faults.',
       throughput: (label: string) =>
         `“${label}” is from one more run, under heavy load and without a fault.`,
       offered: (n: number) =>

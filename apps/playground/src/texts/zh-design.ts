@@ -53,7 +53,8 @@ export const design: DesignTexts = {
         '每一格是按当前参数进行的几次简短运行，点击可打开决定结论的那一次。通过检查只是证据，不是证明。',
       latency: '延迟在无故障时测得。',
       timedLatency: (answer) => `延迟在无故障时测得，只统计答复为“${answer}”的请求。`,
-      availability: '可用性是最坏的故障（不含随机故障）下得到应答且未被拒绝的请求比例。',
+      availability:
+        '可用性是最坏的故障（不含随机故障）下，不必等到故障结束就得到应答且未被拒绝的请求比例。',
       throughput: (label) => `“${label}”来自另一次无故障的高负载运行。`,
       offered: (n) => `那次运行每秒到达 ${count.format(n)} 个请求，这也是该指标的上限。`,
     },

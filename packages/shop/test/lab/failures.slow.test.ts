@@ -1,5 +1,6 @@
 import {
   blankScenario,
+  compareDesigns,
   figuresOf,
   run,
   type SettingValue,
@@ -183,4 +184,11 @@ describe('the figures', () => {
     expect(row).toBeGreaterThan(lock)
     expect(counter).toBeGreaterThan(5 * row)
   })
+})
+
+test('a design gains no availability by waiting for its lock until an outage is over', async () => {
+  const designs = ['check-then-decrement', 'synchronized', 'redis-lock']
+  const { rows } = await compareDesigns(shopLab, { parts: ['design'], designs, seeds: 1 })
+  const [without, ...locked] = rows.map(({ availability }) => availability)
+  for (const share of locked) expect(share).toBeLessThanOrEqual(without)
 })

@@ -34,6 +34,8 @@ export interface Trial {
   readonly total: OperationFigures
   /** How many of the failure's listed faults changed nothing. */
   readonly skippedFaults?: number
+  /** How many requests were still waiting when a fault ended, and were answered then. */
+  readonly delayedAnswers?: number
 }
 
 /** The runs of one design under one failure. They stop at the first violation. */
@@ -58,8 +60,8 @@ export interface DesignRow {
   readonly p50Ms: Milliseconds | null
   readonly p99Ms: Milliseconds | null
   /**
-   * The share of requests that were answered and not rejected, from 0 to 1, under the worst failure and the first seed. Drawn faults
-   * do not count: they spread over a design's servers, so they differ between the rows.
+   * The share of requests that were answered and not rejected, without waiting for a fault's end, from 0 to 1. It is that
+   * of the worst failure and the first seed. Drawn faults do not count: they spread over a design's servers, so they differ between the rows.
    */
   readonly availability: number | null
   /** What the lab's `throughput` counts, in a second. */
@@ -193,5 +195,6 @@ function safetyOf(cells: readonly DesignCell[]): DesignRow['is'] {
 function availabilityOf({ trials: [first] }: DesignCell): number | undefined {
   if (first === undefined || isProfile(first.scenario.faults)) return undefined
   const { count, answered } = first.total
-  return count === 0 ? undefined : answered / count
+  // Otherwise a design would gain by waiting for a lock until the outage is over.
+  return count === 0 ? undefined : (answered - (first.delayedAnswers ?? 0)) / count
 }

@@ -42,10 +42,16 @@ export async function runTrial(
   const isDrawn = isProfile(scenario.faults)
   const verdict = !isDrawn && hasMissed(result) ? missed : result.verdict
   const skippedFaults = isDrawn ? 0 : skippedFaultsIn(result).length
-  const total = operationFigures(
-    withWarmUp(samplesOf(lab, result), faultSpansIn(result), 1000 * scenario.healMs),
+  const [samples, spans] = [samplesOf(lab, result), faultSpansIn(result)]
+  const total = operationFigures(withWarmUp(samples, spans, 1000 * scenario.healMs))
+  const ends = spans.flatMap(({ fromMs, toMs }) =>
+    toMs !== null && toMs > fromMs ? [1000 * toMs] : [],
   )
-  return { scenario, verdict, total, skippedFaults }
+  const delayed = samples.filter(
+    ({ outcome, start, end }) =>
+      outcome === 'answered' && ends.some((at) => start < at && at < end),
+  )
+  return { scenario, verdict, total, skippedFaults, delayedAnswers: delayed.length }
 }
 
 /** A run that holds says nothing about a failure that hit nobody. */

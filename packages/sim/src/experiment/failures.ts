@@ -3,6 +3,7 @@
  * are the ones that the failure gives, so the choice needs no field in a link, and ends when a fault is edited.
  */
 import { type Milliseconds, worded } from '@lockstep/process'
+import { canonical } from '../canonical.ts'
 import { withOneFinalRead } from './edits.ts'
 import { roleWaitMs } from '../faults/faults.ts'
 import type { Failure } from '../lab/form.ts'
@@ -94,13 +95,4 @@ function endOf(faults: Scenario['faults']): Milliseconds {
 function faultless(lab: Lab, scenario: Scenario): Scenario & { readonly config: object } {
   const calm = { ...scenario, faults: [] }
   return { ...calm, config: configOf(lab, calm) }
-}
-
-/** JSON with sorted keys, because parsing a scenario reorders them. */
-function canonical(data: unknown): string {
-  return JSON.stringify(data, (_, value: unknown) =>
-    typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : value,
-  )
 }

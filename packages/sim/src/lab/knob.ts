@@ -1,3 +1,4 @@
+import { canonical } from '../canonical.ts'
 import type { Scenario } from '../scenario.ts'
 
 /**
@@ -15,8 +16,8 @@ export interface Knob {
 /** Which value of a knob a scenario has, from 0. It is -1 for any other value. A missing list counts as empty. */
 export function knobPosition(scenario: Scenario, { path, values }: Knob): number {
   const value = path.split('.').reduce<unknown>(fieldOf, scenario)
-  const text = JSON.stringify(value ?? [])
-  return values.findIndex((one) => JSON.stringify(one) === text)
+  const text = canonical(value ?? [])
+  return values.findIndex((one) => canonical(one) === text)
 }
 
 /** A scenario with the value of a knob at a position. */

@@ -3,6 +3,7 @@ import {
   blankScenario,
   compareDesigns,
   figuresOf,
+  knobPosition,
   type Lab,
   planDesigns,
   run,
@@ -83,6 +84,12 @@ test.prop([fc.integer({ min: 10, max: 5_000 })])(
       expect(scenario.healMs).toBeGreaterThanOrEqual(200 + 10 * beatMs)
   },
 )
+
+test('a knob finds its value, in whatever order parsing has left the keys', () => {
+  const scenario = { ...blankScenario(lab), config: { sync: false, store: 'memory' } }
+  const values = designs.map(({ config }) => config)
+  expect(knobPosition(scenario, { id: 'design', path: 'config', values })).toBe(0)
+})
 
 test('a trial lasts as long as its lab needs', async () => {
   const slow = { ...lab, form: { ...lab.form, neededMs: () => 1_234 } }

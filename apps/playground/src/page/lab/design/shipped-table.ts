@@ -16,6 +16,7 @@ type PackedTrial = readonly [
   p50Ms: number | null,
   p99Ms: number | null,
   maxMs: number | null,
+  delayedAnswers: number,
 ]
 
 export interface ShippedTable {
@@ -42,7 +43,8 @@ export function packTable({ rows, ...plan }: DesignTable): ShippedTable {
     const { answered, failed, unanswered, p50Ms, p99Ms, maxMs } = trial.total
     const change = changes.indexOf(changeOf(asked, trial.scenario))
     const [verdict, skipped] = [verdicts.indexOf(trial.verdict), trial.skippedFaults ?? 0]
-    return [change, verdict, skipped, answered, failed, unanswered, p50Ms, p99Ms, maxMs]
+    const delayed = trial.delayedAnswers ?? 0
+    return [change, verdict, skipped, answered, failed, unanswered, p50Ms, p99Ms, maxMs, delayed]
   }
   const cells = rows.flatMap((row, index) =>
     row.cells.map(({ trials }) => {
@@ -77,7 +79,8 @@ export function runsIn(table: ShippedTable): readonly ShippedRun[] {
 }
 
 function unpack({ changes, verdicts }: ShippedTable, asked: Scenario, packed: PackedTrial): Trial {
-  const [index, verdict, skippedFaults, answered, failed, unanswered, p50Ms, p99Ms, maxMs] = packed
+  const [index, verdict, skippedFaults, answered, failed, unanswered, ...times] = packed
+  const [p50Ms, p99Ms, maxMs, delayedAnswers] = times
   const change = changes[index]
   const count = answered + failed + unanswered
   return {
@@ -85,6 +88,7 @@ function unpack({ changes, verdicts }: ShippedTable, asked: Scenario, packed: Pa
     verdict: verdicts[verdict] as Verdict,
     total: { count, answered, failed, unanswered, p50Ms, p99Ms, maxMs },
     skippedFaults,
+    delayedAnswers,
   }
 }
 
