@@ -5,7 +5,7 @@ import { defaultFaultWeights } from '@lockstep/sim/internal'
 import type { ShopConfig } from './config.ts'
 import { tableNames } from './database.ts'
 import { type Design, effective } from './design.ts'
-import { arrivalOf, type PlannedSale, soldOutMs, turnOf } from './schedule.ts'
+import { arrivalOf, orderMs, type PlannedSale, soldOutMs, turnOf } from './schedule.ts'
 import {
   counterId,
   databaseId,
@@ -49,18 +49,23 @@ function aimAt(
   return { node, at: arrivalOf(sale, 1) + (isAfterCheck ? workMs : 0) }
 }
 
+/** The moments of a service that its design has. The worst comes first, because the first seed takes it. */
+function momentsOf({ tx, queue, ack }: Design): readonly string[] {
+  if (tx === 'none' || tx === 'saga') return ['@payer']
+  if (queue === 'none') return ['@committer', '@payer']
+  if (ack === 'before') return ['@payer', '@committer', '@counting']
+  return queue === 'stream'
+    ? ['@committer', '@counting', '@payer']
+    : ['@counting', '@committer', '@payer']
+}
+
 /**
  * An order service at one of its worst moments, which take turns. The `round` changes when each has had its turn, so
  * that a failure can try another variant with each.
  */
 function busiest(sale: PlannedSale, turn = sale.seed) {
-  const { tx, queue } = effective(sale.config)
-  const moments = [
-    '@payer',
-    ...(tx === 'none' || tx === 'saga' ? [] : ['@committer']),
-    ...(queue === 'none' ? [] : ['@counting']),
-  ]
-  const aim = aimAt(sale, moments[turn % moments.length] ?? '@payer')
+  const moments = momentsOf(effective(sale.config))
+  const aim = aimAt(sale, moments.at((turn - 1) % moments.length) ?? '@payer')
   return { aim, round: Math.floor(turn / moments.length) }
 }
 
@@ -96,8 +101,13 @@ function pause(sale: PlannedSale): readonly TimedFault[] {
   if (breaksAtLastItem(config) && sale.seed % 2 === 0 && config.workMs < slowWorkMs)
     return [{ do: 'pause', node: '@last-reader', at: lastItemAt(sale), for: config.ttlMs + 350 }]
   const aim = holderOf(sale)
-  const othersMs = breaksAtLastItem(config) ? Math.max(0, soldOutMs(sale) - aim.at) : 0
-  return [{ do: 'pause', ...aim, for: config.ttlMs + 350 + othersMs }]
+  if (!breaksAtLastItem(config)) return [{ do: 'pause', ...aim, for: config.ttlMs + 350 }]
+  // The others sell the last few items meanwhile, before the database gives up on the silent connection.
+  const { items, lock, workMs } = config
+  const at = Math.max(aim.at, workMs < slowWorkMs ? turnOf(sale, items - 8) : 0)
+  const eachMs = lock === 'zookeeper' || lock === 'etcd' ? orderMs.most : orderMs.least
+  const othersMs = Math.max(soldOutMs(sale), turnOf(sale, items, eachMs), at) - at
+  return [{ do: 'pause', ...aim, at, for: config.ttlMs + 350 + othersMs }]
 }
 
 /** The Redis servers beside those of the lock. */

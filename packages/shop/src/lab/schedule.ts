@@ -8,8 +8,8 @@ import type { ShopOp } from './work.ts'
 
 export type PlannedSale = Scenario<ShopConfig, ShopOp> & { readonly config: ShopConfig }
 
-/** The time of an order's messages and syncs, roughly. */
-const orderMs: Milliseconds = 15
+/** The time of an order's messages and syncs, roughly: at least, and with a lock in an ensemble. */
+export const orderMs = { least: 15, most: 75 } as const
 
 /** Enough buyers to compete for the last item. */
 const lateBuyers = 6
@@ -20,13 +20,17 @@ export function arrivalOf(sale: PlannedSale, n: number): Milliseconds {
 }
 
 /** About when the order for the nth item begins. Under a lock it waits for all before it. */
-export function turnOf(sale: PlannedSale, n: number): Milliseconds {
+export function turnOf(
+  sale: PlannedSale,
+  n: number,
+  eachMs: Milliseconds = orderMs.least,
+): Milliseconds {
   const { lock, stock, workMs, emptyEvery, doubleClickEvery = 0 } = effective(sale.config)
   const share =
     (emptyEvery > 1 ? 1 - 1 / emptyEvery : 1) /
     (doubleClickEvery > 0 ? 1 + 1 / doubleClickEvery : 1)
   const isSerial = lock !== 'none' || stock === 'for-update' || stock === 'version'
-  const takesMs = isSerial ? workMs + orderMs : 0
+  const takesMs = isSerial ? workMs + eachMs : 0
   const arrivals = firstArrivals(sale, Math.max(1, Math.ceil(n / share)))
   return arrivals.reduce((before, atMs) => Math.max(before + takesMs, atMs), -takesMs)
 }

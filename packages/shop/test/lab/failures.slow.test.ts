@@ -129,6 +129,15 @@ test('the page opens a naive design that oversells, while it still has items', a
   expect(soldBy(shopLab.form?.opening?.atMs ?? 0)).toSatisfy((sold) => sold > 0 && sold < 50)
 })
 
+test.each<Values>([{ design: 'zookeeper-lock' }, { design: 'redis-lock', items: 180 }])(
+  'a pause oversells in the page’s own sale too, with %j',
+  async (values) => {
+    const design = withSettings(shopLab, openingScenario(shopLab), values)
+    const { verdict } = await run(shopLab, withFailure(shopLab, design, 'pause'))
+    expect(verdict).toMatchObject({ is: 'violated', by: over })
+  },
+)
+
 describe('a part behaves like its namesake', () => {
   test.each(['local', 'none', 'xa', 'at', 'tcc', 'saga'])(
     'with the transaction %s, more clients get no more out of one row than its disk allows',
