@@ -4,7 +4,7 @@ import { SwarmPool } from './swarm-pool.ts'
 
 /** Makes single runs of one lab. */
 export interface Runner {
-  /** How many runs should be under way, so that no thread waits. */
+  /** How many runs should be in flight, so that no thread waits. */
   readonly concurrency: number
   run<Run extends SingleRun>(run: Run): Promise<ResultOf<Run>>
 }
@@ -14,7 +14,7 @@ interface RunnerOptions {
   /** The name or the file of the lab. */
   readonly source: string
   readonly workers: number
-  /** Rejects the runs for figures that are under way. */
+  /** Rejects the runs for figures that are in flight. */
   readonly signal?: AbortSignal
 }
 

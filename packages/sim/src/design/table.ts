@@ -76,7 +76,7 @@ export type OnDesignProgress = (rows: readonly DesignRow[], done: number, all: n
 
 /** How a table is filled. */
 export interface FillOptions {
-  /** How many runs may be under way at once, 1 by default. The table does not depend on it. */
+  /** How many runs may be in flight at once, 1 by default. The table does not depend on it. */
   readonly concurrency?: number
   /** Measures the throughput of a design. */
   readonly measure?: (scenario: Scenario) => Promise<number | undefined>
