@@ -138,6 +138,13 @@ test.each<Values>([{ design: 'zookeeper-lock' }, { design: 'redis-lock', items: 
   },
 )
 
+test('a reconciled counter gets back the items of failed payments, and they are sold', async () => {
+  const design = withSettings(shopLab, openingScenario(shopLab), { design: 'reconciled' })
+  const { verdict, marks } = await run(shopLab, withFailure(shopLab, design, 'payment'))
+  expect(verdict).toMatchObject({ is: 'holds', fact: { sold: 50 } })
+  expect(marks.get('corrected the counter')).toBeGreaterThan(0)
+})
+
 describe('a part behaves like its namesake', () => {
   test.each(['local', 'none', 'xa', 'at', 'tcc', 'saga'])(
     'with the transaction %s, more clients get no more out of one row than its disk allows',

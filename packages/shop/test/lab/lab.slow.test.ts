@@ -25,6 +25,7 @@ describe('the lab of the shop', () => {
       'undone',
       'looked for an order',
       'inserted a second order',
+      'corrected the counter',
     ],
     survives: ['crash', 'pause', 'partition', 'lose-disk', 'clock'],
   })

@@ -51,9 +51,9 @@ export function changeSettings(
     const preset = withSetting(lab, scenario, 'like', String(like).toLowerCase())
     return changeOwnSettings(lab, scenario, preset, own)
   }
-  const { [designSetting]: design, ...others } = values
-  if (design === undefined || lab.form?.designs === undefined)
-    return changeOwnSettings(lab, scenario, scenario, values)
+  if (lab.form?.designs === undefined) return changeOwnSettings(lab, scenario, scenario, values)
+  const { [designSetting]: design = null, ...others } = values
+  if (design === null) return changeOwnSettings(lab, scenario, scenario, others)
   // A named design replaces all parts, so the given ones change it afterwards.
   return changeOwnSettings(lab, scenario, withSetting(lab, scenario, designSetting, design), others)
 }

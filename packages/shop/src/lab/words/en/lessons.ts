@@ -112,7 +112,7 @@ export const lessons: AreaWords['experiments'] = {
         text: 'Now the tables share one database, and the order is a `@Transactional` method that takes the [lock] inside. {o1} holds it, has read 1, and decrements the stock. That is not committed yet.',
       },
       unlock: {
-        text: 'The method’s `finally` releases the lock. Only when the method has returned does Spring’s proxy send COMMIT, which takes 60 ms here.',
+        text: 'The method’s `finally` releases the lock. Only when the method has returned does Spring’s proxy send COMMIT, which still has to reach the disk.',
         ask: '{o2} gets the lock now. What will it read?',
         answer: 'A plain `SELECT` sees only what is committed.',
       },
@@ -140,7 +140,7 @@ export const lessons: AreaWords['experiments'] = {
       'MySQL: `SELECT … FOR UPDATE` keeps its lock until the commit',
     ],
     differs:
-      'A real commit takes a few milliseconds, so the gap is shorter and the bug shows only under load.',
+      'A commit takes 60 ms here. A real one takes a few, so the gap is shorter and the bug shows only under load.',
     topics: [
       {
         name: 'Unlock before the commit',

@@ -90,7 +90,7 @@ export const lessons: AreaWords['experiments'] = {
         text: '现在几张表在同一个数据库里，下单是一个 `@Transactional` 方法，[锁|lock]加在方法内部。{o1} 持有锁，读到库存为 1，接着扣减库存。此时事务还没有提交。',
       },
       unlock: {
-        text: '方法的 `finally` 释放了锁。方法返回之后，Spring 的代理才发送 COMMIT，这里提交需要 60 毫秒。',
+        text: '方法的 `finally` 释放了锁。方法返回之后，Spring 的代理才发送 COMMIT，而提交还要等日志落盘。',
         ask: '{o2} 此时获得锁，它会读到多少？',
         answer: '普通的 `SELECT` 只能看到已提交的数据。',
       },
@@ -115,7 +115,8 @@ export const lessons: AreaWords['experiments'] = {
       'Spring：在锁里面使用 `TransactionTemplate`，也能先提交再释放锁',
       'MySQL：`SELECT … FOR UPDATE` 的行锁一直持有到提交',
     ],
-    differs: '真实的提交只要几毫秒，空隙更短，所以这个 bug 只在高并发时才出现。',
+    differs:
+      '这里的提交需要 60 毫秒。真实的提交只要几毫秒，空隙更短，所以这个 bug 只在高并发时才出现。',
     topics: [
       {
         name: '先释放锁再提交',
