@@ -47,7 +47,7 @@ export interface Audit {
   readonly returned?: readonly Returned[]
   /** The buyers whom Redis remembers, in a design whose poll asks for that. */
   readonly admitted?: readonly number[]
-  /** The buyers whom Redis remembers, although their orders never reached the queue. */
+  /** Exactly in a design with a queue: the buyers whom Redis remembers, although their orders never reached it. */
   readonly lockedOut?: readonly number[]
   /** It was placed after this reading. */
   readonly testOrder?: TestOrder

@@ -57,6 +57,7 @@ function saleOf({
     spent: orders.map(({ buyer }) => [buyer, 30]),
     stuck: [],
     isOnePerBuyer: true,
+    lockedOut: [],
     testOrder: { tries: 0, is: 'served' },
   }
   return { events, audit }
@@ -214,6 +215,7 @@ const untouched = {
   orders: [],
   spent: [],
   stuck: [],
+  lockedOut: [],
 } as const
 
 const stillQueued = ended(0, 1, 'info', english.say({ say: 'answer-queued' }))

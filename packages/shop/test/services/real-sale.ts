@@ -95,6 +95,7 @@ async function read(database: string): Promise<Audit> {
       type: 'audited',
       items,
       left: Number((await rows('select amount from test_stock.stock'))[0]?.['amount']),
+      isOnePerBuyer: true,
       taken: [],
       orders: orders.map(({ id = '', buyer }) => ({ order: id, buyer: Number(buyer) })),
       spent: accounts.map((one) => [Number(one['buyer']), balance - Number(one['balance'])]),

@@ -75,7 +75,7 @@ function refusedOrder(sale: Sale, { orders }: Audit): Breach | undefined {
 /** A buyer who gave up polling is no breach by itself, but one whose poll would still say 'queued' at rest is. */
 export function queuedRequestsEnd(sale: Sale): Finding {
   const { audit } = sale
-  if (audit === undefined || audit.returned !== undefined) return undefined
+  if (audit?.lockedOut === undefined) return undefined
   const { stuck, left, admitted } = audit
   const isEndless = ({ isStillQueued, buyer, endIndex }: Attempt): boolean =>
     isStillQueued === true &&

@@ -48,6 +48,7 @@ export function nothingOversold(sale: Sale): Finding {
 export function nothingUndersold(sale: Sale): Finding {
   const { audit } = sale
   if (audit === undefined || audit.stuck.length > 0) return undefined
+  if (audit.returned === undefined && audit.lockedOut === undefined) return undefined
   const { left, testOrder } = audit
   const early = soldOutBesideFreeItems(sale, audit)
   if (early !== undefined) return early
@@ -71,7 +72,7 @@ function lockedOutBuyer(sale: Sale, { lockedOut: [buyer] = [] }: Audit): Breach 
 
 /** The first attempt that may have got past the counter, and that no order of its own answers. */
 function countedWithoutOrder(sale: Sale): Attempt | undefined {
-  if (sale.audit?.returned !== undefined) return undefined
+  if (sale.audit?.lockedOut === undefined) return undefined
   const mayBeCounted = ({ answer, hasFailedEarly }: Attempt): boolean =>
     hasFailedEarly !== true && answer?.type !== 'sold-out' && answer?.type !== 'duplicate'
   return sale.attempts.find(
