@@ -12,6 +12,9 @@ const swarmOf = (config: object, runs: number, firstSeed = 0) =>
 const titled = (all: readonly Design[]) =>
   all.map((design, index) => ({ design, index, title: Object.values(design).join(' ') }))
 
+/** A buyer who is told yes at once does not wait for the order, so the orders still overlap. */
+const servesOneByOne = ({ stock, answer }: Design) => stock !== 'unchecked' && answer !== 'placed'
+
 describe('each pair of choices', () => {
   test.each(titled(covering(designs.filter(survivesCrashes))))(
     'holds under random faults: $title',
@@ -26,26 +29,25 @@ describe('each pair of choices', () => {
     600_000,
   )
 
-  test.each(titled(covering(designs.filter((one) => !survivesCrashes(one)))))(
-    'sells out to buyers who come one by one: $title',
-    async ({ design }) => {
-      const script = [1, 2, 3].map((buyer) => [0, 1_000, { type: 'buy', buyer }] as const)
-      const { verdict, history } = await run(shopLab, {
-        ...shopLab.scenario,
-        config: { ...design, items: 2 },
-        work: { script, timeoutMs: 4_000 },
-        faults: [],
-        healMs: 2_000,
-      })
-      expect(verdict.is).toBe('holds')
-      expect(history.flatMap((event) => (event.type === 'ok' ? [event.value.type] : []))).toEqual([
-        'placed',
-        'placed',
-        'sold-out',
-        'audited',
-      ])
-    },
-  )
+  test.each(
+    titled(covering(designs.filter((one) => !survivesCrashes(one) && servesOneByOne(one)))),
+  )('sells out to buyers who come one by one: $title', async ({ design }) => {
+    const script = [1, 2, 3].map((buyer) => [0, 1_000, { type: 'buy', buyer }] as const)
+    const { verdict, history } = await run(shopLab, {
+      ...shopLab.scenario,
+      config: { ...design, items: 2 },
+      work: { script, timeoutMs: 4_000 },
+      faults: [],
+      healMs: 2_000,
+    })
+    expect(verdict.is).toBe('holds')
+    expect(history.flatMap((event) => (event.type === 'ok' ? [event.value.type] : []))).toEqual([
+      'placed',
+      'placed',
+      'sold-out',
+      'audited',
+    ])
+  })
 })
 
 const quick = { ids: 'uuid', stock: 'conditional', lock: 'none', fence: false }
