@@ -12,12 +12,14 @@ export {
   execute,
   type Run,
 } from './execution.ts'
-export { explore, type ExploreOptions } from './explore/explore.ts'
+export { explore } from './explore/explore.ts'
+export type { ExploreOptions } from './explore/explore-options.ts'
 export { ExploreError } from './explore/explore-error.ts'
 export type {
   Counterexample,
   Exploration,
   ExploreProgress,
+  RandomSummary,
   SearchSummary,
 } from './explore/exploration.ts'
 export { blankScenario } from './experiment/blank.ts'

@@ -44,6 +44,8 @@ export class Schedule {
   readonly #checkerState = new Map<string, unknown>()
   /** The last result of `look` for each incarnation. */
   readonly #looks = new Map<number, unknown>()
+  /** How many requests each incarnation has got. */
+  readonly #requests = new Map<Incarnation, number>()
   #nodes: readonly NodeId[] = []
   #request: Message | undefined
   readonly #replies = new Map<NodeId, Message[]>()
@@ -165,9 +167,11 @@ export class Schedule {
         return tryFire(world, running, event.timer, event.passesMs ?? 0)
       case 'request': {
         const client = world.clients.get(scheduledClientId)
-        const requests = this.#exploring?.requests?.(running.process, this.#nodes)
+        const earlier = this.#requests.get(running) ?? 0
+        const requests = this.#exploring?.requests?.(running.process, this.#nodes, earlier)
         const message = requests?.find(({ name }) => name === event.name)?.message
         if (client === undefined || message === undefined) return false
+        this.#requests.set(running, earlier + 1)
         this.#request = message
         world.network.send(client, node.id, message)
         this.#request = undefined

@@ -26,7 +26,7 @@ export class AsyncSteps {
   }
 
   /** Runs a task, and returns whether it completed. */
-  attempt(task: () => void): boolean {
+  #attempt(task: () => void): boolean {
     try {
       task()
       return true
@@ -43,6 +43,6 @@ export class AsyncSteps {
         await this.#turn()
         if (this.#waiting.next().done === true) this.#waiting = undefined
       }
-    } while (!this.attempt(task))
+    } while (!this.#attempt(task))
   }
 }

@@ -1,6 +1,5 @@
 import { type NodeId, unreachable, type Verdict } from '@lockstep/process'
 import { counted } from '@lockstep/process/internal'
-import type { InvariantViolation } from '../lab/invariant-violation.ts'
 import type { Lab } from '../lab/lab.ts'
 import { execute } from '../execution.ts'
 import type { Scenario, ScheduledEvent } from '../scenario.ts'
@@ -8,7 +7,7 @@ import { scheduleEndMs } from '../schedule.ts'
 import type { Counterexample } from './exploration.ts'
 import { ExploreError } from './explore-error.ts'
 import type { Input } from './inputs.ts'
-import type { Deviation, Round } from './rounds.ts'
+import type { Deviation, FailingRun, Round } from './round.ts'
 
 type Path = readonly Round[]
 
@@ -20,8 +19,7 @@ type Path = readonly Round[]
 export async function confirmByReplay<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   base: Scenario<Config, Op>,
-  path: Path,
-  { invariant, text }: InvariantViolation,
+  { path, violation: { invariant, text } }: FailingRun,
 ): Promise<{ readonly counterexample: Counterexample<Config, Op>; readonly verdict: Verdict }> {
   const schedule = scheduleOf(path)
   const endMs = scheduleEndMs(schedule)

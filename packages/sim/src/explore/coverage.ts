@@ -1,8 +1,7 @@
 /** Says in words what searches have covered, and what they have left out. */
 import type { Verdict } from '@lockstep/process'
 import { counted } from '@lockstep/process/internal'
-import type { Bounds } from '../lab/exploring.ts'
-import type { Exploration, SearchSummary } from './exploration.ts'
+import type { Exploration, RandomSummary, SearchSummary } from './exploration.ts'
 import { totalOf } from './search-set.ts'
 
 /** The bounds of every search, with their nouns in the singular and the plural. */
@@ -22,50 +21,83 @@ const nouns: Readonly<Record<string, readonly [one: string, many: string]>> = {
 
 const list = new Intl.ListFormat('en-GB')
 
-/** The behaviours that none of these searches covers. */
-export function leftOutBy(searches: readonly Bounds[]): readonly string[] {
-  const lacks = (name: string): boolean => searches.every((bounds) => bounds[name] === 0)
-  const missing = {
-    overlaps: 'requests that begin while messages are in flight',
-    delays: 'single messages that are late or lost, and one-way cuts',
-    stalls: 'events that happen while a node waits for its disk',
-    duplicates: 'duplicated messages',
-    partialWrites: 'crashes that keep a part of the unsynced writes',
-  }
+const behaviours = {
+  overlaps: 'requests that begin while the messages of another are in flight',
+  delays: 'single messages that are late or lost, and one-way cuts',
+  stalls: 'events that happen while a node waits for its disk',
+  duplicates: 'duplicated messages',
+  partialWrites: 'crashes that keep a part of the unsynced writes',
+}
+
+/** The behaviours that no round of these searches had. `own` are those that the lab names. */
+export function leftOutBy(
+  searches: readonly SearchSummary<unknown>[],
+  random: readonly RandomSummary[],
+  own: readonly string[],
+): readonly string[] {
+  const inRounds = [...searches, ...random.filter(({ name }) => name === 'random')]
+  if (inRounds.length === 0) return []
+  const missing = Object.entries(behaviours).flatMap(([name, text]) => {
+    if (inRounds.some((one) => provenAmount(one, name) > 0)) return []
+    const isOff = searches.length > 0 && searches.every(({ bounds }) => bounds[name] === 0)
+    return `${text} (${isOff ? `${name}=0` : 'none happened'})`
+  })
+  const isCombined = searches.length < 2 || inRounds.length > searches.length
   return [
-    ...Object.entries(missing).flatMap(([name, text]) =>
-      lacks(name) ? `${text} (${name}=0)` : [],
-    ),
-    ...(searches.length > 1 ? ['runs that need the bounds of several searches at once'] : []),
+    ...missing,
+    ...(isCombined ? [] : ['runs that need the bounds of several searches at once']),
     'the passing of time: any timer that is set may fire',
     'other random draws',
     'state outside of the processes, such as the variables of a module',
     "liveness, and the lab's invariants and checkers of histories: a search has its own judge",
+    ...own,
   ]
 }
 
-/** The verdict of searches that found no violation. */
+/** How much of a bound some run has used; 0 if no such event had an effect. */
+function provenAmount(
+  { reached, happened }: Pick<SearchSummary, 'reached' | 'happened'>,
+  name: string,
+): number {
+  return happened?.[name] === 0 ? 0 : (reached[name] ?? Infinity)
+}
+
+/** The verdict of searches that found no violation. Random runs decide nothing, so they only add to its text. */
 export function verdictOf(
   searches: readonly SearchSummary<unknown>[],
+  random: readonly RandomSummary[],
   limit: Exploration['limit'],
   unreached: readonly string[],
 ): Verdict {
+  const runs = random.reduce((sum, one) => sum + one.runs, 0)
+  const text = [
+    ...(searches.length > 0 ? [exhaustiveText(searches, limit)] : []),
+    ...(unreached.length > 0 ? [`It never reached ${unreached.join(', ')}`] : []),
+    ...(random.length > 0
+      ? [`No violation found in ${counted(runs, 'random run')}, which is no proof`]
+      : []),
+  ].join('. ')
+  return limit === undefined && unreached.length === 0
+    ? { is: 'holds', text }
+    : { is: 'unknown', by: 'explore', text }
+}
+
+function exhaustiveText(
+  searches: readonly SearchSummary<unknown>[],
+  limit: Exploration['limit'],
+): string {
   const { depth, states } = totalOf(searches)
   const unfinished = searches.filter(({ end }) => end !== 'exhausted').length
   const ended = searches.length === 1 ? 'the search' : `${unfinished} of them`
-  const text =
-    limit === undefined
-      ? `Exhausted: no violation in ${states === 1 ? 'the one state' : `all ${states} states`} of ${coveredBy(searches)}`
-      : `Complete up to depth ${depth}: no violation found in ${counted(states, 'state')} of ${coveredBy(searches)}. The limit of ${limit} ended ${ended}, so longer runs are not decided`
-  if (limit === undefined && unreached.length === 0) return { is: 'holds', text }
-  const caveat = unreached.length === 0 ? '' : `. It never reached ${unreached.join(', ')}`
-  return { is: 'unknown', by: 'explore', text: text + caveat }
+  return limit === undefined
+    ? `Exhausted: no violation in ${states === 1 ? 'the one state' : `all ${states} states`} of ${coveredBy(searches)}`
+    : `Complete up to depth ${depth}: no violation found in ${counted(states, 'state')} of ${coveredBy(searches)}. The limit of ${limit} ended ${ended}, so longer runs are not decided`
 }
 
 /** 'one search with up to 3 nodes and 1 crash'. It names only what has happened in some run. */
 function coveredBy(searches: readonly SearchSummary<unknown>[]): string {
   const highest = (name: string): number =>
-    Math.max(...searches.map(({ reached }) => reached[name] ?? Infinity))
+    Math.max(...searches.map((one) => provenAmount(one, name)))
   // The other bounds of a lab's own would make the sentence a table.
   const shared = Object.entries(searches[0]?.bounds ?? {})
     .filter(([name, bound]) => searches.every(({ bounds }) => bounds[name] === bound))

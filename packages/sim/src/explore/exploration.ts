@@ -10,13 +10,15 @@ export interface ExploreProgress {
   readonly states: number
   /** The steps of real process code, replays included. */
   readonly steps: number
+  /** The random runs, if any were asked for. They count towards neither `states` nor `steps`. */
+  readonly runs?: number
 }
 
-/** A violating run with the fewest rounds possible within the bounds of the search that found it. */
+/** A violating run. That of an exhaustive search has the fewest rounds within its bounds, and a random one is shrunk. */
 export interface Counterexample<Config = object, Op = unknown> {
-  /** Its `schedule` has the events. The simulator has replayed it. */
+  /** Its `schedule` has the events, unless the swarm found it. The simulator has replayed it. */
   readonly scenario: Scenario<Config, Op>
-  /** One line for each round. */
+  /** One line for each round of the schedule. */
   readonly rounds: readonly string[]
 }
 
@@ -27,7 +29,26 @@ export interface SearchSummary<Config = object> extends ExploreProgress {
   readonly bounds: Bounds
   /** How much of each of these bounds some run has used. */
   readonly reached: Bounds
+  /** How often each kind of event had an effect, by the name of its bound. */
+  readonly happened?: Readonly<Record<string, number>>
   readonly config: Partial<Config>
+}
+
+/** What the random runs over rounds, or the runs of the lab's swarm, have tried. */
+export interface RandomSummary {
+  readonly name: 'random' | 'swarm'
+  readonly end: 'counterexample' | 'complete'
+  readonly runs: number
+  /** Their sum, as `stepsMax`, repeats these searches. */
+  readonly steps: number
+  /** The short exhaustive searches that began in a state of these runs. */
+  readonly starts: number
+  /** The runs that decided nothing, because they did not end or a checker gave up. */
+  readonly undecided: number
+  /** The highest amount of each bound in one run. A swarm has none. */
+  readonly reached: Bounds
+  /** How often each kind of event had an effect, by the name of its bound or fault. */
+  readonly happened: Readonly<Record<string, number>>
 }
 
 /**
@@ -37,7 +58,7 @@ export interface SearchSummary<Config = object> extends ExploreProgress {
 export interface Exploration<Config = object, Op = unknown> extends ExploreProgress {
   /** `exhausted` if no state within the bounds is left, and `complete` if a limit ended it after `depth`. */
   readonly end: 'counterexample' | 'exhausted' | 'complete'
-  readonly limit: 'depth' | 'rounds' | 'time' | 'memory' | undefined
+  readonly limit: 'depth' | 'rounds' | 'steps' | 'time' | 'memory' | undefined
   /** `holds` only if the search was exhausted, and reached every bound and every mark of the lab. */
   readonly verdict: Verdict
   readonly counterexample: Counterexample<Config, Op> | undefined
@@ -52,5 +73,8 @@ export interface Exploration<Config = object, Op = unknown> extends ExploreProgr
   readonly hidden: readonly string[]
   /** The marks that were reached. */
   readonly marks: readonly string[]
+  /** The exhaustive searches. */
   readonly searches?: readonly SearchSummary<Config>[]
+  /** Absent unless random runs were asked for. */
+  readonly random?: readonly RandomSummary[]
 }

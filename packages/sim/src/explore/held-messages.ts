@@ -1,7 +1,13 @@
 import type { Input } from './inputs.ts'
 
 /** Messages that arrive together, in this order. */
-export type Batch = readonly Input[]
+export interface Batch {
+  readonly messages: readonly Input[]
+  /** Whether the first of them has arrived before. */
+  readonly isCopy: boolean
+  /** Whether a client's request caused them. */
+  readonly isOfRequest: boolean
+}
 
 /** Interns the messages that wait for a later round. A state is a set of batches, and 0 is the empty set. */
 export class HeldMessages {
@@ -23,29 +29,29 @@ export class HeldMessages {
   }
 
   /** Adds a batch. A message that must wait joins the batch that is ahead of it instead. */
-  with(state: number, messages: Batch): number {
-    const batches = this.batchesOf(state).map((batch) => [...batch])
-    const added: Input[] = []
-    for (const message of messages) {
-      const batch = batches[this.#batchBefore(batches, message)] ?? added
-      batch.push(message)
+  with(state: number, batch: Batch): number {
+    const batches = this.batchesOf(state).map((one) => ({ ...one, messages: [...one.messages] }))
+    const added = { ...batch, messages: [] as Input[] }
+    for (const message of batch.messages) {
+      const { messages } = batches[this.#batchBefore(batches, message)] ?? added
+      messages.push(message)
     }
-    return this.#idOf(added.length === 0 ? batches : [...batches, added])
+    return this.#idOf(added.messages.length === 0 ? batches : [...batches, added])
   }
 
-  without(state: number, index: number): number {
-    return this.#idOf(this.batchesOf(state).toSpliced(index, 1))
+  without(state: number, batch: Batch): number {
+    return this.#idOf(this.batchesOf(state).filter((one) => one !== batch))
   }
 
   #batchBefore(batches: readonly Batch[], message: Input): number {
     if (!this.isFifo) return -1
     const link = linkOf(message)
-    return batches.findIndex((batch) => batch.some((held) => linkOf(held) === link))
+    return batches.findIndex(({ messages }) => messages.some((held) => linkOf(held) === link))
   }
 
   #idOf(batches: readonly Batch[]): number {
     const keyed = batches
-      .map((batch) => ({ batch, key: batch.map(({ number }) => number).join() }))
+      .map((batch) => ({ batch, key: keyOf(batch) }))
       .sort((a, b) => (a.key < b.key ? -1 : 1))
     const key = keyed.map((one) => one.key).join(' ')
     let id = this.#ids.get(key)
@@ -55,6 +61,10 @@ export class HeldMessages {
     }
     return id
   }
+}
+
+function keyOf({ messages, isCopy, isOfRequest }: Batch): string {
+  return [...messages.map(({ number }) => number), Number(isCopy), Number(isOfRequest)].join()
 }
 
 function linkOf({ event }: Input): string {

@@ -13,7 +13,9 @@ import type { InvariantViolation } from '../lab/invariant-violation.ts'
 import { type Server, scheduledClientId } from '../lab/participant.ts'
 import { ExploreError } from './explore-error.ts'
 import type { Fingerprints } from './fingerprints.ts'
+import type { HeldMessages } from './held-messages.ts'
 import type { Input, Inputs } from './inputs.ts'
+import type { PlainData } from './plain-data.ts'
 import type { StepChecker, Projection, CachedObservation } from './step-checker.ts'
 import { StandaloneNode, type InitialState, type NodeEnvironment } from './standalone-node.ts'
 import type { AsyncSteps, Work } from './async-steps.ts'
@@ -36,6 +38,7 @@ export interface NodeState {
   /** The messages of the step to other servers. */
   sends: readonly Input[]
   observations: readonly CachedObservation[]
+  marks: readonly string[]
   look: Projection | undefined
   /** `down` after a `Refusal`, and `beyond` if the step exceeds a bound. */
   is: 'up' | 'down' | 'beyond'
@@ -57,7 +60,10 @@ export interface SearchContext extends NodeEnvironment {
   readonly exploring: Exploring
   readonly servers: readonly NodeId[]
   readonly nodes: readonly NodeId[]
+  /** Without it nothing is interned, and only the same inputs lead to the same state. */
+  readonly data: PlainData | undefined
   readonly inputs: Inputs
+  readonly heldMessages: HeldMessages
   readonly checker: StepChecker
   readonly asyncSteps: AsyncSteps
   readonly fingerprints: Pick<Fingerprints, 'of' | 'hidden' | 'learnConstants'> | undefined
@@ -135,11 +141,12 @@ export class NodeStates {
   }
 
   *#started(origin: InitialState, syncs: number): Work<NodeState> {
-    const key = this.#context.data.numberOf([origin, syncs])
-    const known = this.#starts.get(key)
+    const isFirst = origin.disks === 0 && origin.incarnation === 1
+    const key = this.#context.data?.numberOf([origin, syncs]) ?? (isFirst ? syncs : undefined)
+    const known = key === undefined ? undefined : this.#starts.get(key)
     if (known !== undefined) return known
     const state = yield* this.#record(this.#build(origin), origin, this.start, syncs)
-    this.#starts.set(key, state)
+    if (key !== undefined) this.#starts.set(key, state)
     return state
   }
 
@@ -172,6 +179,7 @@ export class NodeStates {
       }
     }
     node.sent = []
+    node.marks = []
     this.#live = { node, state }
     return node
   }
@@ -186,6 +194,7 @@ export class NodeStates {
     const state = stateAfter(from, input)
     this.#live = { node, state }
     yield* this.#execute(node, state, syncs)
+    if (node.marks.length > 0) state.marks = node.marks.splice(0)
     if (state.is !== 'beyond') yield* this.#intern(node, state)
     return state
   }
@@ -234,7 +243,7 @@ export class NodeStates {
     const { checker } = this.#context
     const replies = this.#takeSent(node, state)
     if (state.is === 'down') return
-    const look = checker.project(node.process)
+    const look = checker.project(node.process, state.look)
     if (!look.isWithin) state.is = 'beyond'
     const request = input?.event.do === 'request' ? input.message : undefined
     if (look === state.look && request === undefined && replies.length === 0) return
@@ -259,10 +268,13 @@ export class NodeStates {
   }
 
   *#intern(node: StandaloneNode, state: NodeState): Work<void> {
-    const fingerprint = yield* this.#fingerprintOf(node, state)
+    const fields = yield* this.#fingerprintOf(node, state)
+    const stimuli = this.#stimuliOf(node, state)
+    // Requests may depend on how many came before, which the fields do not show.
+    const fingerprint = fields && `${fields} ${stimuli.map(({ input }) => input.number).join()}`
     let interned = fingerprint === undefined ? undefined : this.#byFingerprint.get(fingerprint)
     if (interned === undefined) {
-      interned = { number: this.interned.length, state, stimuli: this.#stimuliOf(node, state) }
+      interned = { number: this.interned.length, state, stimuli }
       this.interned.push(interned)
       if (fingerprint !== undefined) this.#byFingerprint.set(fingerprint, interned)
     }
@@ -290,6 +302,7 @@ export class NodeStates {
 
   *#fingerprintOf(node: StandaloneNode, state: NodeState): Work<string | undefined> {
     const { fingerprints, hidden, data } = this.#context
+    if (data === undefined) return undefined
     if (state.is === 'down') return `down ${data.numberOf(node.next(false))}`
     if (fingerprints === undefined) return undefined
     if (node.process.leavesPromises === true) {
@@ -309,7 +322,7 @@ export class NodeStates {
   }
 
   #stimuliOf(
-    { id: node, process, timers, disk }: StandaloneNode,
+    { id: node, process, timers, disk, requests }: StandaloneNode,
     state: NodeState,
   ): readonly Stimulus[] {
     const { exploring, inputs, nodes, servers } = this.#context
@@ -321,7 +334,8 @@ export class NodeStates {
         const { counts, passesMs } = exploring.timer?.(timer, process) ?? {}
         add({ do: 'timeout', node, timer, ...(passesMs !== undefined && { passesMs }) }, counts)
       }
-      for (const { name, counts, message } of exploring.requests?.(process, nodes) ?? []) {
+      for (const { name, counts, message } of exploring.requests?.(process, nodes, requests) ??
+        []) {
         add({ do: 'request', node, name }, counts, message)
       }
       if (disk.unsynced > 0) add({ do: 'sync', node })
@@ -344,7 +358,7 @@ function viewText(view: unknown): string {
 function stateAfter(from: NodeState | InitialState, input: Input): NodeState {
   const look = 'input' in from ? from.look : undefined
   const unknown = { thrown: undefined, next: undefined, interned: undefined }
-  const effects = { syncs: 0, unsynced: 0, sends: none, observations: none }
+  const effects = { syncs: 0, unsynced: 0, sends: none, observations: none, marks: none }
   return { from, input, ...effects, look, is: 'up', ...unknown }
 }
 
@@ -358,6 +372,7 @@ function applyInput(node: StandaloneNode, { event, message }: Input): void {
     case 'deliver':
       return process.receive(event.from, message as Message)
     case 'request':
+      node.requests++
       return process.receive(scheduledClientId, message as Message)
     case 'timeout':
       return node.fire(event.timer, event.passesMs ?? 0)

@@ -1,7 +1,7 @@
 import type { ExploreProgress, SearchSummary } from './exploration.ts'
 import type { Introspection } from './platform.ts'
 import { Search } from './search.ts'
-import type { Space } from './space.ts'
+import { finiteOf, type Space } from './space.ts'
 import { withStepCaches } from './step-caches.ts'
 
 /** What remains of a search. */
@@ -66,6 +66,20 @@ export class SearchSet<Config, Op> {
     return this.#spaces.flatMap((space) => all.get(space) ?? [])
   }
 
+  /** Whether these are several of a lab's own searches, and not one search or its variations. */
+  get areOwnSearches(): boolean {
+    return this.#spaces.filter(({ mustReach }) => mustReach).length > 1
+  }
+
+  /** The bounds and setups that the searches should have reached and did not, in words. */
+  get unreached(): readonly string[] {
+    return this.outcomes.flatMap(({ summary: { name, end }, unreached }) => {
+      if (!this.areOwnSearches) return unreached
+      // One of many searches may have had little time. The verdict says that it is not decided.
+      return end === 'exhausted' ? unreached.map((what) => `${what} in '${name}'`) : []
+    })
+  }
+
   /** The bytes that the tables would allocate if each got that many more states. */
   growthBytes(states: number): number {
     return Math.max(0, ...[...this.#open].map(({ search }) => search.states.growthBytes(states)))
@@ -75,7 +89,7 @@ export class SearchSet<Config, Op> {
 /** The depth is that of the search which is furthest behind, or of the deepest once all are exhausted. */
 export function totalOf(summaries: readonly SearchSummary<unknown>[]): ExploreProgress {
   const unfinished = summaries.filter(({ end }) => end !== 'exhausted').map(({ depth }) => depth)
-  const deepest = Math.max(...summaries.map(({ depth }) => depth))
+  const deepest = Math.max(0, ...summaries.map(({ depth }) => depth))
   return {
     depth: unfinished.length > 0 ? Math.min(...unfinished) : deepest,
     states: summaries.reduce((sum, { states }) => sum + states, 0),
@@ -83,7 +97,8 @@ export function totalOf(summaries: readonly SearchSummary<unknown>[]): ExplorePr
   }
 }
 
-function workOf({ steps, rounds }: OpenSearch<unknown, unknown>): number {
+/** In rounds of cached steps. */
+export function workOf({ steps, rounds }: OpenSearch<unknown, unknown>): number {
   return steps * roundsPerStep + rounds
 }
 
@@ -93,7 +108,7 @@ function outcomeOf<Config, Op>({
   steps,
 }: OpenSearch<Config, Op>): SearchOutcome<Config> {
   const { depth, states, finding, isExhausted, reached, impossibleSetup, context } = search
-  const finite = Object.entries(space.bounds).filter(([, bound]) => bound !== Infinity)
+  const finite = Object.entries(finiteOf(space.bounds))
   const unreached = finite
     .filter(([name, bound]) => space.mustReach && name !== 'nodes' && (reached[name] ?? 0) < bound)
     .map(([name, bound]) => `${name}=${bound} (only ${reached[name] ?? 0})`)
@@ -106,6 +121,7 @@ function outcomeOf<Config, Op>({
       reached: Object.fromEntries(
         finite.map(([name, bound]) => [name, name === 'nodes' ? bound : (reached[name] ?? 0)]),
       ),
+      happened: search.happened.byKind,
       config: space.scenario.config ?? {},
       depth,
       states: states.size,

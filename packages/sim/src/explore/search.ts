@@ -1,16 +1,24 @@
 import type { Bounds, SetupEvent } from '../lab/exploring.ts'
 import type { InvariantViolation } from '../lab/invariant-violation.ts'
 import { ClusterStates } from './cluster-states.ts'
+import { EventCounts } from './event-counts.ts'
 import type { InternedState, NodeState, NodeStates, SearchContext } from './node-states.ts'
-import { type OnEnd, type Round, Rounds } from './rounds.ts'
-import type { Space } from './space.ts'
+import type { ClusterState, Round } from './round.ts'
+import { type OnEnd, Rounds } from './rounds.ts'
 import type { StepCache } from './step-caches.ts'
 
 /** A violation, the state from which its round began, and that round. */
-interface Finding {
+export interface Finding {
   readonly violation: InvariantViolation
   readonly from: number
   readonly round: Round
+}
+
+/** A search begins in the state `start`, or else when the servers have started and the setup is over. */
+interface Origin {
+  readonly bounds: Bounds
+  readonly setup?: readonly SetupEvent[] | undefined
+  readonly start?: ClusterState
 }
 
 /** A breadth-first search over rounds. The caller advances it, one state at a time. */
@@ -20,6 +28,8 @@ export class Search {
   /** Every state that this many rounds reach has been checked. The start and the setup are not counted. */
   depth = 0
   finding: Finding | undefined
+  readonly happened: EventCounts
+  readonly #start: ClusterState | undefined
   readonly #servers: readonly NodeStates[]
   readonly #rounds: Rounds
   readonly #setup: readonly SetupEvent[] | undefined
@@ -35,13 +45,17 @@ export class Search {
   #depthEnd = 0
 
   constructor(
-    { bounds, setup, isFifo }: Pick<Space<unknown, unknown>, 'bounds' | 'setup' | 'isFifo'>,
-    { context, servers }: StepCache,
+    { bounds, setup, start }: Origin,
+    cache: StepCache,
+    happened: EventCounts = new EventCounts(),
   ) {
+    const { context, servers } = cache
+    this.happened = happened
+    this.#start = start
     this.context = context
     this.#servers = servers
     this.#setup = setup
-    this.#rounds = new Rounds(this.#servers, this.context.checker, bounds, isFifo)
+    this.#rounds = new Rounds(cache, bounds)
     this.#row = new Int32Array(servers.length + 2)
     this.#usedMax = new Uint8Array(this.#rounds.boundNames.length)
     this.states = new ClusterStates(this.#row.length, this.#usedMax.length)
@@ -73,6 +87,7 @@ export class Search {
     const from = this.#at
     const { used } = this.#rounds
     const before = from < 0 ? undefined : this.states.row(from)
+    this.#rounds.happened.fill(0)
     this.#roundsAfter(from, (checkerState) => {
       if (typeof checkerState !== 'number') {
         this.finding = { violation: checkerState, from, round: this.#rounds.round }
@@ -88,17 +103,19 @@ export class Search {
       this.states.add(row, used, from)
       return false
     })
+    this.happened.add(this.#rounds)
     if (isEnded || this.finding !== undefined || ++this.#at < this.#depthEnd) return
     if (from >= (this.#setup?.length ?? 0) && !this.isExhausted) this.depth++
     this.#depthEnd = this.states.size
   }
 
-  /** The rounds that lead to a finding, from the start of the servers on. */
+  /** The rounds that lead to a finding, from `start` or the start of the servers on. */
   async pathTo({ from, round }: Finding): Promise<readonly Round[]> {
     const path = [round]
     const { states } = this
     const rounds = this.#rounds
-    for (let state = from; state >= 0; state = states.parent(state)) {
+    const first = this.#start === undefined ? 0 : 1
+    for (let state = from; state >= first; state = states.parent(state)) {
       const isThere: OnEnd = (checkerState) =>
         typeof checkerState === 'number' &&
         areEqual(this.#rowAfter(states.parent(state), checkerState), states.row(state)) &&
@@ -111,6 +128,12 @@ export class Search {
 
   #roundsAfter(state: number, onEnd: OnEnd): void {
     const rounds = this.#rounds
+    if (state < 0 && this.#start !== undefined) {
+      rounds.states.push(...this.#start.states)
+      for (const { look } of rounds.states) rounds.levels.admits(look)
+      rounds.held = this.#start.held
+      return void onEnd(this.#start.checkerState)
+    }
     if (state < 0) return rounds.first(onEnd, this.#setup === undefined)
     const row = this.states.row(state)
     for (const [nodeIndex, { interned }] of this.#servers.entries()) {

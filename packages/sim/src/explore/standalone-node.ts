@@ -11,7 +11,6 @@ import { microseconds, SimClock } from '../clock.ts'
 import { SimDisk } from '../disk.ts'
 import { Draws } from '../draws.ts'
 import { scheduledStreamPrefix } from '../node.ts'
-import type { PlainData } from './plain-data.ts'
 
 /** An incarnation's initial state, as plain data. */
 export interface InitialState {
@@ -32,7 +31,8 @@ export interface Sent {
 /** State shared by all nodes of a search. */
 export interface NodeEnvironment {
   readonly seed: number
-  readonly data: PlainData
+  /** Freezes what a process sends or stores. */
+  freeze(value: unknown): void
   readonly marks: Set<string>
 }
 
@@ -46,6 +46,10 @@ export class StandaloneNode implements Context {
   readonly timers: Set<string> = new Set()
   /** The outbox, which the caller drains. */
   sent: Sent[] = []
+  /** The marks since the caller last took them. */
+  marks: string[] = []
+  /** How many requests it has got from the client. */
+  requests = 0
   readonly #environment: NodeEnvironment
   readonly #clock = new SimClock(1, 0)
   readonly #draws: Draws
@@ -122,7 +126,7 @@ export class StandaloneNode implements Context {
   }
 
   send(to: NodeId, message: Message): void {
-    this.#environment.data.freeze(message)
+    this.#environment.freeze(message)
     this.sent.push({ to, message })
   }
 
@@ -140,21 +144,22 @@ export class StandaloneNode implements Context {
   }
 
   append(entry: unknown): number {
-    this.#environment.data.freeze(entry)
+    this.#environment.freeze(entry)
     return this.disk.append(entry)
   }
 
   saveSnapshot(snapshot: unknown, keepFrom: number): void {
-    this.#environment.data.freeze(snapshot)
+    this.#environment.freeze(snapshot)
     this.disk.save(snapshot, keepFrom)
   }
 
   compact(snapshot: unknown, keepFrom: number): void {
-    this.#environment.data.freeze(snapshot)
+    this.#environment.freeze(snapshot)
     this.disk.compact(snapshot, keepFrom, 1)
   }
 
   mark(name: string): void {
+    this.marks.push(name)
     this.#environment.marks.add(name)
   }
 }

@@ -71,8 +71,15 @@ export interface Exploring<Config = object, Look = unknown> extends SearchSpace<
    * state. Set its entries, and never change a value in place. The less it holds, the more states are equal.
    */
   judge(seen: Observation<Look>, past: Map<string, unknown>): InvariantViolation | undefined
-  /** The requests that make sense for a process now. `nodes` are the names of all nodes. */
-  requests?(process: Process, nodes: readonly NodeId[]): readonly PossibleRequest[]
+  /**
+   * The requests that make sense for a process now. `nodes` are the names of all nodes. The process has got
+   * `earlier` requests since it started: use that in an id, or it may take a new request for a retry.
+   */
+  requests?(
+    process: Process,
+    nodes: readonly NodeId[],
+    earlier?: number,
+  ): readonly PossibleRequest[]
   /** The rule for a timer. By default every timer may fire at any time, as often as it is set. */
   timer?(name: string, process: Process): TimerRule
   /** Levels that bounds of the same name limit, such as `{ terms: 2 }`. No step may exceed them. */
@@ -89,6 +96,14 @@ export interface Exploring<Config = object, Look = unknown> extends SearchSpace<
    * `partialWrites` that applies.
    */
   readonly searches?: Readonly<Record<string, NamedSearch<Config>>>
+  /**
+   * Draws the bounds and settings for a batch of random runs. They replace the lab's own. By default a batch has
+   * the settings of one default search, and four times the widest bounds that these settings have in any of them,
+   * but no more `nodes` and `lostDisks`.
+   */
+  drawSpace?(draw: (label: string) => number): SearchSpace<Config>
+  /** Whether the lab's swarm takes turns with the random runs. It adds time, and the lab's other checkers. */
+  readonly includesSwarm?: boolean
   /** What a flaw changes in the lab's `bounds` and `config`. It changes none of the lab's `searches`. */
   readonly flaws?: Readonly<Record<string, SearchSpace<Config>>>
 }

@@ -13,6 +13,7 @@ import type { Position } from '../core/history.ts'
 import { follows, isSameZxid, noZxid, type Zxid, zxidText } from '../core/zxid.ts'
 import { primaryOrderViolation, totalOrderViolation } from './invariants.ts'
 import type { LabServer, Submit } from './lab-server.ts'
+import { drawSpace } from './random-space.ts'
 import { verdicts } from './reports.ts'
 import { compacting, searches } from './searches.ts'
 import type { ZabLabConfig } from './work.ts'
@@ -233,6 +234,8 @@ export const exploring: Exploring<ZabLabConfig, ZabLook> = {
   },
   levels: ({ acceptedEpoch, elections }) => ({ epochs: acceptedEpoch, elections }),
   searches,
+  drawSpace,
+  includesSwarm: true,
   flaws,
   marks: ['became leader', 'became up to date'],
   leavesOut: ['reads, and the connections of clients', 'packets that a channel sends again'],

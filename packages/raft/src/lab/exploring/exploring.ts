@@ -7,6 +7,7 @@ import type { RaftLabConfig } from '../work.ts'
 import { flawSpaces } from './flaw-spaces.ts'
 import { judge } from './judge.ts'
 import { look, type RaftLook } from './look.ts'
+import { drawSpace } from './random-space.ts'
 import { requests } from './requests.ts'
 import { searches } from './searches.ts'
 
@@ -65,5 +66,7 @@ export const exploring: Exploring<RaftLabConfig, RaftLook> = {
     'with preVote or checkQuorum, a vote for a rival before the election timer of the voter has fired',
   ],
   searches,
+  drawSpace,
+  includesSwarm: true,
   flaws: flawSpaces,
 }

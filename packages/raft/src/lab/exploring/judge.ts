@@ -10,7 +10,7 @@
  * | `applied I` | the term of the entry that was applied at I |
  * | `state I` | the digest of the state after that entry |
  * | `written` | the newest value whose put was acknowledged |
- * | `reads N` | that value when node N got each of its open reads |
+ * | `read N R` | that value when node N got the open read R |
  * | `caught up N` | whether the present disk of node N has caught up |
  * | `owed N` | the commit index when node N lost a disk that had caught up |
  */
@@ -20,7 +20,7 @@ import type { ClientReply, ClientRequest } from '../../core/messages.ts'
 import type { StoreOp, StoreValue } from '../../store/operation.ts'
 import { verdicts } from '../english.ts'
 import type { RaftLook } from './look.ts'
-import { plainId, putsIn } from './requests.ts'
+import { putsIn } from './requests.ts'
 
 type Step = Observation<RaftLook>
 type CheckerState = Map<string, unknown>
@@ -135,7 +135,8 @@ function byTerm(past: CheckerState, prefix: string): readonly (readonly [number,
     .map(([key, value]) => [Number(key.slice(prefix.length)), value])
 }
 
-function checkLogMatching({ node, look }: Step, past: CheckerState): MaybeViolation {
+function checkLogMatching({ node, look, before }: Step, past: CheckerState): MaybeViolation {
+  if (look.entries === before?.entries && look.baseTerm === before.baseTerm) return undefined
   for (const { index, term, command } of look.entries) {
     const own = { command: JSON.stringify(command), before: termAt(look, index - 1) ?? 0 }
     const known = putIfAbsent(past, `entry ${index} ${term}`, own)
@@ -208,22 +209,17 @@ function checkCatchUp({ node, look, before }: Step, past: CheckerState): MaybeVi
 
 /** A read returns no value that is older than a put which was acknowledged before the read began. */
 function checkReads({ node, request, replies }: Step, past: CheckerState): MaybeViolation {
-  const written = (past.get('written') as number | undefined) ?? 0
-  const op = (request as Partial<ClientRequest<StoreOp>> | undefined)?.op
-  const key = `reads ${node}`
-  const open = (): readonly number[] => (past.get(key) ?? []) as readonly number[]
-  if (op?.type === 'get') past.set(key, [...open(), written])
+  const written = (): number => (past.get('written') as number | undefined) ?? 0
+  const { id, op } = (request ?? {}) as Partial<ClientRequest<StoreOp>>
+  if (op?.type === 'get') past.set(`read ${node} ${id}`, written())
   for (const { re, result } of replies as readonly ClientReply<StoreValue>[]) {
+    const least = (past.get(`read ${node} ${re}`) as number | undefined) ?? 0
+    past.delete(`read ${node} ${re}`)
     if (result.type !== 'applied') continue
-    if (re !== plainId) past.set('written', Math.max(re, written))
-    if (result.value.type !== 'value') continue
-    const [least = 0, ...later] = open()
-    if (Number(result.value.value) < least) {
-      const value = result.value.value ?? { say: 'op-nothing' }
-      return verdicts.broken('linearizability', { say: 'read-missed-put', value, put: least })
-    }
-    if (later.length > 0) past.set(key, later)
-    else past.delete(key)
+    if (re > written()) past.set('written', re)
+    if (result.value.type !== 'value' || Number(result.value.value) >= least) continue
+    const value = result.value.value ?? { say: 'op-nothing' }
+    return verdicts.broken('linearizability', { say: 'read-missed-put', value, put: least })
   }
   return undefined
 }

@@ -9,22 +9,29 @@ import type { StoreOp } from '../../store/operation.ts'
 
 type Operate = Extract<Entry['command'], { readonly type: 'operate' }>
 
-/** The id of every request but a put. A put has the index of its entry as its id and as its value. */
-export const plainId = 0
+/** A put has the index of its entry as its id and as its value, and a read has a negative id. Others have this one. */
+const plainId = 0
+/** A leader knows a retry by its number in the session. Those of reads lie above those of puts. */
+const firstReadSeq = 1_000
 
 const get = { type: 'get', key: 'x' }
 
 /** The requests that a client can send now, without those that the node would only reject. */
-export function requests(process: Process, nodes: readonly NodeId[]): readonly PossibleRequest[] {
+export function requests(
+  process: Process,
+  nodes: readonly NodeId[],
+  earlier = 0,
+): readonly PossibleRequest[] {
   const node = process as StoreNode
   const { role, leader, log } = node.raft
+  const readId = -1 - earlier
   if (role !== 'leader') {
-    const read = { type: 'ClientRead', id: plainId, op: get, from: 'any' } as const
+    const read = { type: 'ClientRead', id: readId, op: get, from: 'any' } as const
     return leader === undefined ? [] : [request('get x', 'gets', read)]
   }
   const others = log.configuration.voters.filter((id) => id !== node.id)
   return [
-    ...operations(node),
+    ...operations(node, readId),
     ...changes(log.configuration, nodes),
     ...others.map((to) =>
       request(`transfer to ${to}`, 'transfers', { type: 'TransferLeadership', id: plainId, to }),
@@ -37,7 +44,7 @@ function request(name: string, counts: string, message: ClientMessage): Possible
 }
 
 /** A client first opens a session, which is a write too. */
-function operations({ raft, node }: StoreNode): readonly PossibleRequest[] {
+function operations({ raft, node }: StoreNode, readId: number): readonly PossibleRequest[] {
   const [[client] = []] = pairsOf(node.replica.sessions.table.uses)
   if (client === undefined) {
     return [request('open a session', 'writes', { type: 'OpenSession', id: plainId })]
@@ -47,7 +54,12 @@ function operations({ raft, node }: StoreNode): readonly PossibleRequest[] {
   const put = { type: 'put', key: 'x', value: String(index) }
   return [
     request(`put x ${index}`, 'writes', { ...base, id: index, op: put }),
-    request('get x', 'gets', { ...base, id: plainId, op: get }),
+    request('get x', 'gets', {
+      ...base,
+      id: readId,
+      session: { ...base.session, seq: firstReadSeq - readId },
+      op: get,
+    }),
     ...putsIn(raft.log.between(raft.log.base, raft.log.last))
       .slice(-1)
       .map(({ session, op }) =>
