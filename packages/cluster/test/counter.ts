@@ -1,13 +1,15 @@
 import type { Build, NodeId } from '@lockstep/process'
 import type { Lab } from '@lockstep/sim'
 import { liveScenario, serversOf } from '../src/live-scenario.ts'
-import { counterLab } from '../../sim/test/counter-lab.ts'
+import { counterClient, counterLab } from '../../sim/test/counter-lab.ts'
 
 const countOf = (view: unknown): number => (view as { readonly count: number }).count
 
 /** The counter of the simulator's tests as a live lab. It is ready once it has counted something. */
 export const lab: Lab = {
   ...(counterLab as unknown as Lab),
+  // A real connection and a real sync can take far longer than the simulated ones.
+  client: counterClient(({ work }) => work.timeoutMs),
   live: { config: {} },
   views: {
     ...(counterLab.views as Lab['views']),

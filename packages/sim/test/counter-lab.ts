@@ -1,6 +1,6 @@
 import { judgeLinearizable, sequential } from '@lockstep/check'
 import type { Context, Message, Process, Reply } from '@lockstep/process'
-import { defineLab, fixedOperations, paced } from '@lockstep/sim'
+import { defineLab, fixedOperations, paced, type ResolvedScenario } from '@lockstep/sim'
 
 type CounterOp = { readonly type: 'add' } | { readonly type: 'read' }
 
@@ -29,6 +29,19 @@ const model = sequential(0, (count, { type }: CounterOp) => {
   return [after, after]
 })
 
+/** Asks the first node, once. */
+export function counterClient(
+  timeoutMsOf: (scenario: ResolvedScenario<object, CounterOp>) => number,
+) {
+  return paced<object, CounterOp, number>(
+    async ({ type }, { scenario, port, nodes: [first = ''] }) => {
+      const answer = await port.call(first, { type }, timeoutMsOf(scenario))
+      if (answer === undefined) return { type: 'info', why: 'no answer in time' }
+      return { type: 'ok', value: (answer as Reply & { readonly count: number }).count }
+    },
+  )
+}
+
 /** The smallest lab with something to break: clients ask the first node, which may answer too early. */
 export const counterLab = defineLab<object, CounterOp, number>({
   name: 'counter',
@@ -37,11 +50,7 @@ export const counterLab = defineLab<object, CounterOp, number>({
   flaws: [{ name: 'answer-early', text: 'A node answers before an addition is durable.' }],
   marks: ['came back with its count'],
   build: (context, _nodes, { flaws }) => counter(context, flaws.includes('answer-early')),
-  client: paced(async ({ type }, { port, nodes: [first = ''] }) => {
-    const answer = await port.call(first, { type }, 300)
-    if (answer === undefined) return { type: 'info', why: 'no answer in time' }
-    return { type: 'ok', value: (answer as Reply & { readonly count: number }).count }
-  }),
+  client: counterClient(() => 300),
   finalReads: () => [{ type: 'read' }],
   judges: [{ name: 'linearizability', judge: (history) => judgeLinearizable(model, history) }],
 })
