@@ -35,10 +35,14 @@ export function leftOutBy(
   random: readonly RandomSummary[],
   own: readonly string[],
 ): readonly string[] {
-  const inRounds = [...searches, ...random.filter(({ name }) => name === 'random')]
+  const inRounds = [
+    ...searches,
+    ...random.filter(({ name, runs }) => name === 'random' && runs > 0),
+  ]
   if (inRounds.length === 0) return []
   const missing = Object.entries(behaviours).flatMap(([name, text]) => {
-    if (inRounds.some((one) => provenAmount(one, name) > 0)) return []
+    if (inRounds.some((one) => (one.happened?.[name] ?? 0) > 0 && one.reached[name] !== 0))
+      return []
     const isOff = searches.length > 0 && searches.every(({ bounds }) => bounds[name] === 0)
     return `${text} (${isOff ? `${name}=0` : 'none happened'})`
   })
@@ -55,10 +59,7 @@ export function leftOutBy(
 }
 
 /** How much of a bound some run has used; 0 if no such event had an effect. */
-function provenAmount(
-  { reached, happened }: Pick<SearchSummary, 'reached' | 'happened'>,
-  name: string,
-): number {
+function provenAmount({ reached, happened }: SearchSummary<unknown>, name: string): number {
   return happened?.[name] === 0 ? 0 : (reached[name] ?? Infinity)
 }
 

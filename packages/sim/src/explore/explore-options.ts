@@ -22,7 +22,10 @@ export interface ExploreOptions<Config = object> extends Choice<Config> {
   readonly depthMax?: number
   /** The limit on the total number of rounds that the exhaustive searches try. It is deterministic too. */
   readonly roundsMax?: number
-  /** 60,000 by default, and 180,000 for several of a lab's own `searches`. Random runs with `stepsMax` have no default. */
+  /**
+   * By default the exhaustive searches have 60,000, or 180,000 if they are several of a lab's own `searches`.
+   * Random runs without `stepsMax` have another 60,000.
+   */
   readonly timeoutMs?: Milliseconds
   /** The limit on the whole process's resident memory. 2 GiB by default. */
   readonly memoryBytesMax?: number

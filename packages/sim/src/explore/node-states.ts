@@ -271,7 +271,8 @@ export class NodeStates {
     const fields = yield* this.#fingerprintOf(node, state)
     const stimuli = this.#stimuliOf(node, state)
     // Requests may depend on how many came before, which the fields do not show.
-    const fingerprint = fields && `${fields} ${stimuli.map(({ input }) => input.number).join()}`
+    const requests = stimuli.filter(({ input }) => input.event.do === 'request')
+    const fingerprint = fields && `${fields} ${requests.map(({ input }) => input.number).join()}`
     let interned = fingerprint === undefined ? undefined : this.#byFingerprint.get(fingerprint)
     if (interned === undefined) {
       interned = { number: this.interned.length, state, stimuli }

@@ -76,13 +76,13 @@ export function freezePlain(value: unknown): void {
  */
 export function copySharing(value: unknown, before: unknown): unknown {
   if (value === before || !isPlainObject(value)) return value
-  if (before === undefined && Object.isFrozen(value)) return value
   if (Array.isArray(value)) {
     const earlier: readonly unknown[] | undefined = Array.isArray(before) ? before : undefined
     const copy = value.map((item, at) => copySharing(item, earlier?.[at]))
     const isEqual =
       copy.length === earlier?.length && copy.every((item, at) => item === earlier[at])
-    return isEqual ? before : copy
+    if (isEqual) return before
+    return isDeeplyFrozen(value) ? value : copy
   }
   const earlier = isPlainObject(before) && !Array.isArray(before) ? before : undefined
   const copy = { ...value }
@@ -94,7 +94,12 @@ export function copySharing(value: unknown, before: unknown): unknown {
     isEqual &&= isKnown && copy[key] === earlier[key]
   }
   if (isEqual) return before
-  return Object.isFrozen(value) ? value : copy
+  return isDeeplyFrozen(value) ? value : copy
+}
+
+function isDeeplyFrozen(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return true
+  return Object.isFrozen(value) && Object.values(value).every(isDeeplyFrozen)
 }
 
 /** Whether this is an array or a record, and no primitive. Throws for anything else. */

@@ -20,6 +20,7 @@
  */
 import type { Bounds, SetupEvent } from '../lab/exploring.ts'
 import type { InvariantViolation } from '../lab/invariant-violation.ts'
+import { EndlessRound, movesMax } from './endless-round.ts'
 import { ExploreError } from './explore-error.ts'
 import type { Batch, HeldMessages } from './held-messages.ts'
 import type { Input } from './inputs.ts'
@@ -41,19 +42,6 @@ import { boundOf, type StepChecker } from './step-checker.ts'
  * checker's state, or a violation. Returns `true` to stop.
  */
 export type OnEnd = (checkerState: number | InvariantViolation) => boolean
-
-/** The maximum number of inputs in one round. */
-const movesMax = 500
-
-/** The servers never stop sending. */
-export class EndlessRound extends ExploreError {
-  constructor() {
-    super(
-      'bad-search',
-      `The nodes are not quiet after ${movesMax} messages. Give the lab a level that bounds this.`,
-    )
-  }
-}
 
 export class Rounds {
   /** The state of each server. */
@@ -191,27 +179,27 @@ export class Rounds {
     this.#stimulus = stimulus
     this.#isOfRequest = input.event.do === 'request'
     this.#inside = 1 << input.nodeIndex
-    if (bound >= 0 && this.#hasEffect(input)) {
-      this.#count(bound)
-      const held = this.#heldMessages.batchesOf(this.held)
-      if (this.#isOfRequest && held.some(({ isOfRequest, isCopy }) => isOfRequest && !isCopy))
-        this.#count(this.#bound.overlaps)
-    }
+    if (bound >= 0) this.#countStimulus(input, bound)
     this.#use(bound, 1)
     if (this.#tryInput(input, 0, checkerState)) return true
     this.#use(bound, -1)
     return false
   }
 
-  #hasEffect(input: Input): boolean {
+  #countStimulus(input: Input, bound: number): void {
     const from = this.states[input.nodeIndex]
     const to = (this.#servers[input.nodeIndex] as NodeStates).after(from, input, allSyncs)
-    if (this.#isBeyond(to)) return false
-    return (
-      to.interned?.state !== from ||
+    const isVisible =
       to.sends.length > 0 ||
+      to.syncs > 0 ||
+      to.look !== from?.look ||
       to.observations.some(({ observation }) => observation.replies.length > 0)
-    )
+    if (this.#isBeyond(to) || (!isVisible && to.interned?.state === from)) return
+    // A server may drop a request, and only note that it did.
+    if (isVisible || !this.#isOfRequest) this.#count(bound)
+    const held = this.#heldMessages.batchesOf(this.held)
+    if (this.#isOfRequest && held.some(({ isOfRequest, isCopy }) => isOfRequest && !isCopy))
+      this.#count(this.#bound.overlaps)
   }
 
   #release(batch: Batch, checkerState: number): boolean {

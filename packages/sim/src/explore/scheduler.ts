@@ -22,7 +22,7 @@ const statesAhead = 200_000
 /** The exhaustive searches have a head start, so that a small one reports its shortest counterexample. */
 const headStartWork = 200_000
 /** Converts a sampler's work so that the exhaustive searches get most of the time until they end. */
-const samplerWorkWeight = 16
+const samplerWorkWeight = 6
 
 /** Lets the exhaustive and the random searches take turns by counted work, within the caller's limits. */
 export class Scheduler<Config, Op> {
@@ -32,8 +32,9 @@ export class Scheduler<Config, Op> {
   readonly #set: SearchSet<Config, Op>
   readonly #samplers: readonly Sampler<Config, Op>[]
   readonly #limits: Limits
-  readonly #endsAt: Milliseconds
-  readonly #randomEndsAt: Milliseconds
+  readonly #startedAt = systemClock.elapsed()
+  /** The time that the random runs have taken. */
+  #randomMs: Milliseconds = 0
   #nextCheckAt: Milliseconds = 0
   #rounds = 0
   #work = 0
@@ -45,13 +46,9 @@ export class Scheduler<Config, Op> {
     samplers: readonly Sampler<Config, Op>[],
     limits: Limits,
   ) {
-    const { timeoutMs, stepsMax } = limits
-    const now = systemClock.elapsed()
     this.#set = set
     this.#samplers = samplers
     this.#limits = limits
-    this.#endsAt = now + (timeoutMs ?? defaultTimeoutMs * (set.areOwnSearches ? 3 : 1))
-    this.#randomEndsAt = now + (timeoutMs ?? (stepsMax === undefined ? defaultTimeoutMs : Infinity))
   }
 
   get progress(): ExploreProgress {
@@ -69,7 +66,9 @@ export class Scheduler<Config, Op> {
       const isAhead = this.#work > headStartWork + samplerWorkWeight * this.#sum(({ work }) => work)
       const sampler = search === undefined || isAhead ? this.#nextSampler() : undefined
       if (sampler !== undefined) {
+        const beganAt = systemClock.elapsed()
         const discovery = await sampler.advance()
+        this.#randomMs += systemClock.elapsed() - beganAt
         if (discovery !== undefined) return { sampler, discovery }
       } else if (search === undefined) break
       else {
@@ -99,7 +98,7 @@ export class Scheduler<Config, Op> {
     if (this.#samplers.length === 0) return undefined
     const { stepsMax = Infinity } = this.#limits
     this.randomLimit ??=
-      this.#sum(({ steps }) => steps) >= stepsMax ? 'steps' : this.#limitBy(this.#randomEndsAt)
+      this.#sum(({ steps }) => steps) >= stepsMax ? 'steps' : this.#limitOf('random')
     return this.randomLimit === undefined
       ? this.#samplers.reduce((a, b) => (b.work < a.work ? b : a))
       : undefined
@@ -126,12 +125,19 @@ export class Scheduler<Config, Op> {
     const { roundsMax = Infinity } = this.#limits
     current.rounds++
     if (++this.#rounds > roundsMax) this.limit = 'rounds'
-    else if (this.#rounds % roundsPerClockRead === 0) this.limit = this.#limitBy(this.#endsAt)
+    else if (this.#rounds % roundsPerClockRead === 0) this.limit = this.#limitOf('exhaustive')
     return this.limit !== undefined
   }
 
-  #limitBy(endsAt: Milliseconds): Exploration['limit'] {
-    if (this.poll() >= endsAt) return 'time'
+  /** The caller's timeout is for all searches together. Without one, each kind has its own time. */
+  #limitOf(kind: 'exhaustive' | 'random'): Exploration['limit'] {
+    const { timeoutMs, stepsMax } = this.#limits
+    const passedMs = this.poll() - this.#startedAt
+    const isOwnTimeOver =
+      kind === 'random'
+        ? stepsMax === undefined && this.#randomMs >= defaultTimeoutMs
+        : passedMs - this.#randomMs >= defaultTimeoutMs * (this.#set.areOwnSearches ? 3 : 1)
+    if (timeoutMs === undefined ? isOwnTimeOver : passedMs >= timeoutMs) return 'time'
     return this.#isMemoryFull ? 'memory' : undefined
   }
 

@@ -174,11 +174,38 @@ function checkDurability(
   return verdicts.broken('durability', fact)
 }
 
-/** Each write has a key of its own, so a state shows every write that went into it. */
-function requests(process: Process): readonly PossibleRequest[] {
+/** The situations from which random runs search on. In each, the next election or synchronization has much to get right. */
+function unusual(looks: ReadonlyMap<string, ZabLook>): readonly string[] {
+  const all = [...looks.values()]
+  const conflicts = all.flatMap((a) =>
+    a.zxids.flatMap((zxid, at) => {
+      const index = a.compacted + at + 1
+      const isContested = all.some(
+        (b) => !isSameZxid(b.zxids[index - b.compacted - 1] ?? zxid, zxid),
+      )
+      return isContested ? [index] : []
+    }),
+  )
+  const delivered = Math.max(...all.map(({ applied }) => applied.index))
+  const epoch = Math.max(...all.map(({ acceptedEpoch }) => acceptedEpoch))
+  const situations = {
+    'a proposal has outlived its epoch': all.some(
+      ({ compacted, zxids, acceptedEpoch }) =>
+        acceptedEpoch < epoch && compacted + zxids.length > delivered,
+    ),
+    'proposals conflict': conflicts.length > 0 && Math.min(...conflicts) > delivered,
+    'a proposal conflicts with a delivery': conflicts.some((index) => index <= delivered),
+  }
+  return Object.entries(situations).flatMap(([name, isSo]) => (isSo ? name : []))
+}
+
+/** A server's writes have distinct keys, so a state shows every write that went into it. */
+function requests(process: Process, _nodes: unknown, earlier = 0): readonly PossibleRequest[] {
   const { zab } = process as LabServer
   if (!zab.isOpen) return []
-  const key = `x${zab.storage.currentEpoch}.${zab.storage.history.last.index}`
+  // A follower's history does not grow while its write is on the way.
+  const suffix = zab.leading === undefined ? `.${earlier}` : ''
+  const key = `x${zab.storage.currentEpoch}.${zab.storage.history.last.index}${suffix}`
   const message: Submit = { type: 'Submit', op: { type: 'put', key, value: '1' } }
   return [{ name: 'write', message, counts: zab.leading === undefined ? 'forwards' : 'writes' }]
 }
@@ -235,6 +262,7 @@ export const exploring: Exploring<ZabLabConfig, ZabLook> = {
   levels: ({ acceptedEpoch, elections }) => ({ epochs: acceptedEpoch, elections }),
   searches,
   drawSpace,
+  unusual,
   includesSwarm: true,
   flaws,
   marks: ['became leader', 'became up to date'],

@@ -10,6 +10,7 @@ import { look, type RaftLook } from './look.ts'
 import { drawSpace } from './random-space.ts'
 import { requests } from './requests.ts'
 import { searches } from './searches.ts'
+import { unusual } from './unusual.ts'
 
 /**
  * Assigns each timer to a bound of the search. Bootstrap attempts have their own bounds, one for n1 and one
@@ -67,6 +68,7 @@ export const exploring: Exploring<RaftLabConfig, RaftLook> = {
   ],
   searches,
   drawSpace,
+  unusual,
   includesSwarm: true,
   flaws: flawSpaces,
 }

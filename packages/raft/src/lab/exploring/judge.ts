@@ -19,8 +19,8 @@ import type { InvariantViolation, Observation } from '@lockstep/sim'
 import type { ClientReply, ClientRequest } from '../../core/messages.ts'
 import type { StoreOp, StoreValue } from '../../store/operation.ts'
 import { verdicts } from '../english.ts'
-import type { RaftLook } from './look.ts'
-import { putsIn } from './requests.ts'
+import { type RaftLook, termAt } from './look.ts'
+import { firstReadId, putsIn } from './requests.ts'
 
 type Step = Observation<RaftLook>
 type CheckerState = Map<string, unknown>
@@ -56,10 +56,6 @@ export function judge(step: Step, past: CheckerState): MaybeViolation {
 function putIfAbsent<Value>(past: CheckerState, key: string, value: Value): Value {
   if (!past.has(key)) past.set(key, value)
   return past.get(key) as Value
-}
-
-function termAt({ base, baseTerm, entries }: RaftLook, index: number): number | undefined {
-  return index === base ? baseTerm : entries[index - base - 1]?.term
 }
 
 function leads(look: RaftLook | undefined, term: number): boolean {
@@ -216,7 +212,7 @@ function checkReads({ node, request, replies }: Step, past: CheckerState): Maybe
     const least = (past.get(`read ${node} ${re}`) as number | undefined) ?? 0
     past.delete(`read ${node} ${re}`)
     if (result.type !== 'applied') continue
-    if (re > written()) past.set('written', re)
+    if (re > written() && re < firstReadId) past.set('written', re)
     if (result.value.type !== 'value' || Number(result.value.value) >= least) continue
     const value = result.value.value ?? { say: 'op-nothing' }
     return verdicts.broken('linearizability', { say: 'read-missed-put', value, put: least })

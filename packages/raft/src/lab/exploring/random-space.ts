@@ -1,20 +1,22 @@
 import type { Draw, SearchSpace } from '@lockstep/sim'
 import type { RaftLabConfig } from '../work.ts'
 
-/** The bounds and settings of a batch of random runs. Half of the batches keep their members, and most their disks. */
+/** The bounds and settings of a batch of random runs. Each batch leaves out some kinds of requests and faults. */
 export function drawSpace(draw: Draw): SearchSpace<RaftLabConfig> {
   const below = (count: number, label: string): number => Math.floor(count * draw(label))
-  const changes = draw('members change') < 0.5 ? 3 : 0
-  const nodes = draw('three nodes') < 0.65 ? 3 : 2 + below(4, 'nodes')
+  const sometimes = (share: number, label: string, bound: number): number =>
+    draw(label) < share ? bound : 0
+  const changes = sometimes(0.35, 'members change', 3)
+  const nodes = draw('three nodes') < (changes > 0 ? 0.4 : 0.85) ? 3 : 2 + below(4, 'nodes')
   const faults = {
-    crashes: 10,
+    crashes: sometimes(0.6, 'crashes', 10),
     partialWrites: 4,
     stalls: 30,
     cuts: 30,
     overlaps: 30,
     delays: 40,
     duplicates: 6,
-    hangUps: 2,
+    hangUps: sometimes(0.15, 'hang-ups', 2),
   }
   return {
     bounds: {
@@ -23,14 +25,14 @@ export function drawSpace(draw: Draw): SearchSpace<RaftLabConfig> {
       bootstraps: Infinity,
       rivalBootstraps: Infinity,
       ...faults,
-      lostDisks: draw('lost disk') < 0.4 ? 1 : 0,
+      lostDisks: sometimes(0.3, 'lost disk', 1),
       changes,
       jointChanges: changes,
       learners: changes,
-      transfers: 3,
+      transfers: sometimes(0.25, 'transfers', 3),
       writes: 16,
-      gets: 24,
-      repeats: 4,
+      gets: sometimes(0.45, 'reads', 24),
+      repeats: sometimes(0.25, 'retries', 4),
     },
     config: {
       ...(changes > 0 &&

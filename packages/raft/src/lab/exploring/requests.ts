@@ -9,10 +9,10 @@ import type { StoreOp } from '../../store/operation.ts'
 
 type Operate = Extract<Entry['command'], { readonly type: 'operate' }>
 
-/** A put has the index of its entry as its id and as its value, and a read has a negative id. Others have this one. */
+/** The id of every request but puts and reads. A put has the index of its entry as its id and as its value. */
 const plainId = 0
-/** A leader knows a retry by its number in the session. Those of reads lie above those of puts. */
-const firstReadSeq = 1_000
+/** Each read has an id and a number in the session of its own, above those of puts. Otherwise it would be a retry. */
+export const firstReadId = 1_000
 
 const get = { type: 'get', key: 'x' }
 
@@ -24,7 +24,7 @@ export function requests(
 ): readonly PossibleRequest[] {
   const node = process as StoreNode
   const { role, leader, log } = node.raft
-  const readId = -1 - earlier
+  const readId = firstReadId + earlier
   if (role !== 'leader') {
     const read = { type: 'ClientRead', id: readId, op: get, from: 'any' } as const
     return leader === undefined ? [] : [request('get x', 'gets', read)]
@@ -57,7 +57,7 @@ function operations({ raft, node }: StoreNode, readId: number): readonly Possibl
     request('get x', 'gets', {
       ...base,
       id: readId,
-      session: { ...base.session, seq: firstReadSeq - readId },
+      session: { ...base.session, seq: readId },
       op: get,
     }),
     ...putsIn(raft.log.between(raft.log.base, raft.log.last))

@@ -10,7 +10,7 @@ import type { Draw, Lab } from '../../lab/lab.ts'
 import { confirmByReplay } from '../counterexample.ts'
 import { EventCounts } from '../event-counts.ts'
 import type { FailingRun } from '../round.ts'
-import { EndlessRound } from '../rounds.ts'
+import { ignoreEndless } from '../endless-round.ts'
 import { Search } from '../search.ts'
 import type { Choice, Space } from '../space.ts'
 import { randomSpaces } from './random-spaces.ts'
@@ -19,25 +19,34 @@ import { oneOf, RunProfile } from './run-profile.ts'
 import { pathTo, type RunState, RunTree } from './run-tree.ts'
 import type { Discovery, Sampler } from './sampler.ts'
 import { shrinkRun } from './shrink-run.ts'
+import { warmUp } from './warm-up.ts'
 
 interface RunBatch<Config, Op> {
   readonly space: Space<Config, Op>
   readonly tree: RunTree
   readonly root: RunState
+  /** Where fresh runs begin. */
+  readonly base: RunState
   readonly rare: RareStates
+  /** How often each feature of a stimulus was drawn. */
+  readonly tried: Map<number, number>
   /** The count of steps at which it ends. */
   readonly endsAt: number
 }
 
-const stepsPerBatch = 20_000
-const roundsPerRun = 20
-const freshRunShare = 0.15
+const stepsPerBatch = 2_500
+/** A batch lasts this much longer if it has reached what few others do. */
+const extraStepsMax = 6_000
+/** The length of a fresh run, and the lengths of those from a rare state, whose effect soon wears off. */
+const freshRounds = 30
+const continuedRounds = [6, 10, 24]
+const freshRunShare = 0.35
 /** The share of the steps that the short searches get, and the limits of each. */
-const searchShare = 0.15
-const searchStepsMax = 2_000
+const searchShare = 0.1
+const searchStepsMax = 1_000
 const searchDepthMax = 4
 /** A step here is frozen, projected and cached, so it takes about as long as this many in the simulator. */
-const workPerStep = 2
+const workPerStep = 3
 
 export class RandomSearch<Config, Op, Value> implements Sampler<Config, Op> {
   /** The steps of real code, and one for each round, which may take only cached steps. */
@@ -50,6 +59,7 @@ export class RandomSearch<Config, Op, Value> implements Sampler<Config, Op> {
   readonly #happened = new EventCounts()
   readonly #reached = new Map<string, number>()
   readonly #counts = { runs: 0, starts: 0, undecided: 0 }
+  readonly #situationStarts = new Map<string, number>()
   #searchSteps = 0
   #batch: RunBatch<Config, Op> | undefined
 
@@ -65,25 +75,28 @@ export class RandomSearch<Config, Op, Value> implements Sampler<Config, Op> {
   }
 
   get summary(): Sampler<Config, Op>['summary'] {
-    const reached = Object.fromEntries(this.#reached)
+    const happened = this.#happened.byKind
+    const reached = Object.fromEntries([...this.#reached].filter(([name]) => happened[name] !== 0))
     return {
       name: 'random',
       ...this.#counts,
       steps: this.steps,
       reached,
-      happened: this.#happened.byKind,
+      happened,
     }
   }
 
   async advance(): Promise<Discovery<Config, Op> | undefined> {
     const batch = this.#batch
-    if (batch === undefined || this.steps >= batch.endsAt) return this.#beginBatch()
-    const { space, tree, root, rare } = batch
+    const isRare = batch?.rare.hasRareSituation === true
+    if (batch === undefined || this.steps >= batch.endsAt + (isRare ? extraStepsMax : 0))
+      return this.#beginBatch()
+    const { space, tree, root, base, rare } = batch
     const { counts, marks } = tree.cache.context
     const [stepsBefore, realBefore] = [this.steps++, counts.steps]
     const isSearch = this.#searchSteps < searchShare * (this.steps - searchStepsMax)
-    const isFresh = !isSearch && this.#stream.chance(freshRunShare)
-    const start = isFresh ? root : (rare.draw(this.#stream) ?? root)
+    const isFresh = !isSearch && !isRare && this.#stream.chance(freshRunShare)
+    const start = isFresh ? base : (rare.draw(this.#stream) ?? base)
     const roundsLeft = root.depth + this.#depthMax - start.depth
     let failing: FailingRun | undefined
     try {
@@ -91,7 +104,7 @@ export class RandomSearch<Config, Op, Value> implements Sampler<Config, Op> {
         ? this.#search(tree, start, roundsLeft)
         : this.#run(batch, start, roundsLeft))
     } catch (error) {
-      if (!(error instanceof EndlessRound)) throw error
+      ignoreEndless(error)
       this.#counts.undecided++
     }
     this.steps += counts.steps - realBefore
@@ -106,21 +119,39 @@ export class RandomSearch<Config, Op, Value> implements Sampler<Config, Op> {
     const tree = new RunTree(space)
     const root = await tree.root()
     if ('violation' in root) return this.#discovery(space, root)
+    const base = await warmUp(tree, root, this.#stream, this.#depthMax)
+    this.steps += tree.cache.context.counts.steps
+    if ('violation' in base) return this.#discovery(space, base, { tree, root })
     this.#reach('nodes', space.scenario.nodes)
-    this.#batch = { space, tree, root, rare: new RareStates(), endsAt: this.steps + stepsPerBatch }
+    this.#batch = {
+      space,
+      tree,
+      root,
+      base,
+      rare: new RareStates(tree.cache.context, this.#situationStarts),
+      tried: new Map(),
+      endsAt: this.steps + stepsPerBatch,
+    }
     return undefined
   }
 
   async #run(
-    { tree, rare }: RunBatch<Config, Op>,
+    { tree, base, rare, tried }: RunBatch<Config, Op>,
     start: RunState,
     roundsLeft: number,
   ): Promise<FailingRun | undefined> {
     this.#counts.runs++
-    const profile = new RunProfile(this.#stream, tree.cache.context.servers)
+    const profile = new RunProfile(this.#stream, tree.cache.context.servers, tried)
     let state = start
-    for (let left = Math.min(roundsPerRun, roundsLeft); left > 0; left--) {
-      const first = profile.drawStimulus(tree.choicesAfter(state))
+    for (
+      let left = Math.min(
+        start === base ? freshRounds : oneOf(this.#stream, continuedRounds),
+        roundsLeft,
+      );
+      left > 0;
+      left--
+    ) {
+      const first = profile.drawStimulus(tree.choicesAfter(state), state.ranks)
       if (first === undefined) break
       this.steps++
       const next = await tree.play(state, first, profile.drawFaults())
@@ -189,7 +220,7 @@ export class RandomSearch<Config, Op, Value> implements Sampler<Config, Op> {
   #discovery(
     { scenario, bounds }: Space<Config, Op>,
     failing: FailingRun,
-    batch?: RunBatch<Config, Op>,
+    batch?: Pick<RunBatch<Config, Op>, 'tree' | 'root'>,
   ): Discovery<Config, Op> {
     return {
       violation: failing.violation,

@@ -3,6 +3,9 @@ import type { Draw, Lab } from '../../lab/lab.ts'
 import { boundMax, type Choice, type Space, spaceOf, spacesOf } from '../space.ts'
 import { widestOf } from '../step-caches.ts'
 
+/** A batch leaves out each of these by chance. With few kinds of fault, a rare state is one that is hard to reach. */
+const optionalFaults = ['cuts', 'overlaps', 'delays', 'duplicates', 'stalls', 'partialWrites']
+const droppedShare = 0.55
 const widening = 4
 /** More of these may be more than the protocol tolerates. */
 const fixedBounds = ['nodes', 'lostDisks']
@@ -18,7 +21,12 @@ export function randomSpaces<Config, Op, Value>(
     const space = defaults[Math.floor(draw('search') * defaults.length)] as Space<Config, Op>
     const { exploring } = space
     const drawn = exploring.drawSpace?.(draw) ?? widened(space, defaults)
-    return spaceOf(lab, exploring, flaws, 'random', [drawn, choice])
+    const whole = spaceOf(lab, exploring, flaws, 'random', [drawn, choice])
+    const dropped = optionalFaults.filter((name) => draw(name) < droppedShare)
+    return {
+      ...whole,
+      bounds: { ...whole.bounds, ...Object.fromEntries(dropped.map((name) => [name, 0])) },
+    }
   }
 }
 

@@ -1,14 +1,10 @@
 /**
- * Keeps a state for each feature that random runs have shown, and hands out those whose feature is rare. Returning
- * to such a state saves the luck that it took to get there (Ecoffet et al., 'First return, then explore', 2021).
- *
- * Features know no protocol. They are what a server did with an input, the order of its marks and restarts, and how
- * the servers' looks compare with each other.
+ * The states of one batch from which it pays to go on. Returning to such a state saves the luck that it took to
+ * get there (Ecoffet et al., 'First return, then explore', 2021).
  */
-import { streamSeed } from '@lockstep/process/internal'
-import { copySharing } from '../plain-data.ts'
 import type { Stream } from '../../draws.ts'
-import type { Move } from '../round.ts'
+import type { SearchContext } from '../node-states.ts'
+import { lookFeatures, stepFeature } from './features.ts'
 import { oneOf } from './run-profile.ts'
 import type { RunState } from './run-tree.ts'
 
@@ -21,46 +17,78 @@ interface Feature {
 
 /** A draw takes the rarest of this many features. */
 const tournamentSize = 6
+/** The share of the draws that go to the situations which the lab calls unusual. */
+const situationShare = 0.7
 
 export class RareStates {
-  readonly #byName = new Map<string | number, Feature>()
-  /** The features of steps, of pairs of marks, and of looks. Each family gets an equal share of the draws. */
-  readonly #families: readonly [Feature[], Feature[], Feature[]] = [[], [], []]
-  /** How often each server has reached each mark on the way to a state. */
-  readonly #marks = new WeakMap<RunState, ReadonlyMap<string, number>>()
+  readonly #context: SearchContext
+  readonly #features = new Map<string | number, Feature>()
+  readonly #ofSteps: Feature[] = []
+  readonly #ofLooks: Feature[] = []
+  /** The states in which each unusual situation has just begun. */
+  readonly #situations = new Map<string, RunState[]>()
+  readonly #situationsIn = new WeakMap<RunState['ranks'], readonly string[]>()
+  readonly #starts: Map<string, number>
+
+  /** `starts` counts the draws of each situation in all batches. */
+  constructor(context: SearchContext, starts: Map<string, number>) {
+    this.#context = context
+    this.#starts = starts
+  }
+
+  /** Whether this batch has a situation that has had far fewer draws than the most common one. */
+  get hasRareSituation(): boolean {
+    const rarest = this.#rarestSituation()
+    return rarest !== undefined && 2 * this.#startsOf(rarest) < Math.max(...this.#starts.values())
+  }
 
   add(state: RunState): void {
-    const [steps, repeats, looks] = this.#families
-    const marks = new Map(state.parent && this.#marks.get(state.parent))
-    for (const move of state.round.moves) {
-      this.#visit(steps, stepFeature(move), state)
-      for (const mark of move.to.marks) {
-        const key = `${move.input.nodeIndex} ${mark}`
-        marks.set(key, Math.min(3, (marks.get(key) ?? 0) + 1))
-        const counts = state.states.map((_, index) => marks.get(`${index} ${mark}`) ?? 0)
-        this.#visit(repeats, `${mark} ${counts.sort((a, b) => a - b).join()}`, state)
-      }
+    const { round, ranks, parent, states } = state
+    for (const move of round.moves) this.#visit(this.#ofSteps, stepFeature(move), state)
+    if (ranks === parent?.ranks) return
+    for (const name of lookFeatures(ranks)) this.#visit(this.#ofLooks, name, state)
+    const looks = states.flatMap(({ input, look }) =>
+      look === undefined ? [] : [[input.event.node, look.value] as const],
+    )
+    const situations = (looks.length > 0 && this.#context.exploring.unusual?.(new Map(looks))) || []
+    const before = parent && this.#situationsIn.get(parent.ranks)
+    this.#situationsIn.set(ranks, situations)
+    for (const name of situations) {
+      if (before?.includes(name) !== true)
+        this.#situations.set(name, [...(this.#situations.get(name) ?? []), state])
     }
-    this.#marks.set(state, marks)
-    if (state.states.every(({ look }, at) => look === state.parent?.states[at]?.look)) return
-    for (const name of lookFeatures(state)) this.#visit(looks, name, state)
   }
 
   draw(stream: Stream): RunState | undefined {
-    const family = oneOf(stream, this.#families)
+    const situation = this.#rarestSituation()
+    if (situation !== undefined && stream.chance(situationShare)) {
+      this.#starts.set(situation, this.#startsOf(situation) + 1)
+      const states = this.#situations.get(situation) ?? []
+      const [a, b] = [oneOf(stream, states), oneOf(stream, states)]
+      return a.depth < b.depth ? a : b
+    }
+    const family = oneOf(stream, [this.#ofSteps, this.#ofLooks])
     if (family.length === 0) return undefined
     const rarest = Array.from({ length: tournamentSize }, () => oneOf(stream, family)).reduce(
-      (a, b) => (b.visits < a.visits ? b : a),
+      (a, b) => (costOf(b) < costOf(a) ? b : a),
     )
     rarest.visits++
     return rarest.state
   }
 
+  #rarestSituation(): string | undefined {
+    return [...this.#situations.keys()].sort((a, b) => this.#startsOf(a) - this.#startsOf(b))[0]
+  }
+
+  #startsOf(situation: string): number {
+    return this.#starts.get(situation) ?? 0
+  }
+
   #visit(family: Feature[], name: string | number, state: RunState): void {
-    let feature = this.#byName.get(name)
+    let feature = this.#features.get(name)
     if (feature === undefined) {
       feature = { visits: 0, state }
-      this.#byName.set(name, feature)
+      this.#features.set(name, feature)
       family.push(feature)
     }
     feature.visits++
@@ -68,57 +96,7 @@ export class RareStates {
   }
 }
 
-function stepFeature({ input: { event, message }, to }: Move): string {
-  const sent = new Set(to.sends.map((one) => one.message?.type))
-  for (const { observation } of to.observations)
-    for (const { type } of observation.replies) sent.add(type)
-  return `${message?.type ?? event.do} ${to.syncs > 0} ${[...sent].join()} ${to.marks.join()}`
-}
-
-/** For each pair of fields, how the servers rank in both, such as 'the longest log is in the oldest term'. */
-function lookFeatures({ states }: RunState): readonly number[] {
-  const looks = states.map(({ look }) => fieldsOf(look?.value))
-  const length = Math.min(fieldsMax, Math.max(...looks.map((fields) => fields.length)))
-  const ranks = Array.from({ length }, (_, at) => {
-    const values = looks.map((fields) => fields[at])
-    return values.map((own) => rankOf(own, values))
-  })
-  const features: number[] = []
-  for (const [a, first] of ranks.entries()) {
-    for (let b = a; b < length; b++) {
-      let sum = 0
-      for (const [at, rank] of first.entries())
-        sum += mix(mix(a * fieldsMax + b, rank), ranks[b]?.[at] ?? 0)
-      features.push(sum >> 2)
-    }
-  }
-  return features
-}
-
-const fieldsMax = 16
-
-function mix(hash: number, word: number): number {
-  const product = Math.imul(Math.imul(hash + 1, 0x85ebca6b) ^ word, 0x9e3779b1)
-  return product ^ (product >>> 15)
-}
-
-function fieldsOf(look: unknown): readonly unknown[] {
-  return typeof look === 'object' && look !== null && !Array.isArray(look)
-    ? Object.values(look)
-    : [look]
-}
-
-/** Ranks small numbers and lists, and keeps flags and single words. Anything else, such as a digest, would make every state rare. */
-function rankOf(own: unknown, all: readonly unknown[]): number {
-  if (typeof own === 'boolean') return Number(own)
-  if (typeof own === 'string') return /^[\p{L}-]+$/u.test(own) ? streamSeed(0, own) : 0
-  if (typeof own === 'number')
-    return Math.abs(own) < 2 ** 16 ? all.filter((other) => Number(other) > own).length : 0
-  if (!Array.isArray(own)) return 0
-  const lists = all.filter((other) => Array.isArray(other))
-  const diverging = lists.filter((other) => {
-    const last = Math.min(own.length, other.length) - 1
-    return copySharing(own[last], other[last]) !== other[last]
-  })
-  return diverging.length * all.length + lists.filter((other) => other.length > own.length).length
+/** A long run is slow to replay. */
+function costOf({ visits, state }: Feature): number {
+  return visits * (state.depth + 5)
 }

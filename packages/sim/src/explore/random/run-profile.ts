@@ -5,20 +5,23 @@
 import { drawAt, streamSeed } from '@lockstep/process/internal'
 import type { Stream } from '../../draws.ts'
 import type { Batch } from '../held-messages.ts'
+import type { InputEvent } from '../inputs.ts'
 import type { Stimulus } from '../node-states.ts'
 import { type DiskFault, type FaultChooser, type MessageFault, messageFaults } from '../round.ts'
+import { type Ranks, stimulusFeature } from './features.ts'
+import { firstInputOf } from './run-tree.ts'
 
-const rareWeight = 0.01
 /** The weights of timers, requests and held messages, and the lower ones of crashes, which undo progress. */
-const weights = [rareWeight, rareWeight, 0.5, 1, 2]
-const crashWeights = [0.001, 0.001, 0.2, 0.7]
+const weights = [0.1, 1, 1, 3]
+const crashWeights = [0.01, 0.3, 1]
+const noveltyPower = 0.5
 /** What no bound counts, such as a sync, usually lets a protocol go on. */
 const freeWeights = [0.5, 5, 20]
 /** The chance that a fault hits one message, or one write. */
-const faultRates = [0, 0, 0, 0, 0, 0, 0.04, 0.15]
+const faultRates = [0, 0, 0.04, 0.15]
 /** The chance that a round draws the partition anew, and that this splits the cluster. */
-const changeRates = [0.15, 0.3, 0.7]
-const splitRates = [0.1, 0.6, 0.9]
+const changeRates = [0.1, 0.25, 0.6]
+const splitRates = [0.2, 0.7, 0.95]
 
 /** A partition lasts for some rounds, so that one side can go on unnoticed. It loses or holds the messages of each direction. */
 interface Partition {
@@ -38,6 +41,7 @@ const crossings = [
 export class RunProfile {
   readonly #stream: Stream
   readonly #servers: readonly string[]
+  readonly #tried: Map<number, number>
   readonly #weights = new Map<string, number>()
   readonly #messageRates: readonly (readonly [MessageFault, number])[]
   readonly #diskRates: readonly (readonly [DiskFault['is'], number])[]
@@ -49,7 +53,8 @@ export class RunProfile {
   readonly #typeSeed: number
   #partition: Partition | undefined
 
-  constructor(stream: Stream, servers: readonly string[]) {
+  constructor(stream: Stream, servers: readonly string[], tried: Map<number, number>) {
+    this.#tried = tried
     this.#stream = stream
     this.#servers = servers
     const rated = <Kind>(kind: Kind): readonly [Kind, number] => [kind, oneOf(stream, faultRates)]
@@ -58,25 +63,44 @@ export class RunProfile {
     this.#changeRate = oneOf(stream, changeRates)
     this.#splitRate = oneOf(stream, splitRates)
     this.#crossing = oneOf(stream, crossings)
-    this.#typeFault = stream.chance(0.5) ? oneOf(stream, messageFaults) : undefined
+    this.#typeFault = stream.chance(0.5)
+      ? oneOf(stream, [...messageFaults, 'partitions', 'partitions'])
+      : undefined
     this.#typeSeed = Math.floor(stream.next() * 2 ** 32)
   }
 
-  /** Draws a kind of stimulus by its weight, and then one of that kind. */
-  drawStimulus(choices: readonly (Stimulus | Batch)[]): Stimulus | Batch | undefined {
+  /** Draws by the weight of the kind, and prefers what was seldom tried at a server in such a state. */
+  drawStimulus(choices: readonly (Stimulus | Batch)[], ranks: Ranks): Stimulus | Batch | undefined {
     const kinds = choices.map(kindOf)
-    let chosen: string | undefined
+    let chosen: { choice: Stimulus | Batch; feature: number } | undefined
     let total = 0
-    for (const kind of new Set(kinds)) {
-      const weight = this.#weights.get(kind) ?? oneOf(this.#stream, weightsOf(kind))
-      this.#weights.set(kind, weight)
+    for (const choice of choices) {
+      const kind = kindOf(choice)
+      const { nodeIndex, message, event } = firstInputOf(choice)
+      const feature = stimulusFeature(kind + (message?.type ?? ''), ranks, nodeIndex)
+      const share =
+        (this.#weightOf(kind) * this.#plausibilityOf(event)) /
+        kinds.filter((other) => other === kind).length
+      const weight = share / (1 + (this.#tried.get(feature) ?? 0)) ** noveltyPower
       total += weight
-      if (this.#stream.chance(weight / total)) chosen = kind
+      if (this.#stream.chance(weight / total)) chosen = { choice, feature }
     }
-    return oneOf(
-      this.#stream,
-      choices.filter((_, at) => kinds[at] === chosen),
-    )
+    if (chosen !== undefined)
+      this.#tried.set(chosen.feature, 1 + (this.#tried.get(chosen.feature) ?? 0))
+    return chosen?.choice
+  }
+
+  /** Most connections close because of a partition. */
+  #plausibilityOf(event: InputEvent): number {
+    const side = this.#partition?.side
+    if (event.do !== 'hang-up' || side === undefined) return 1
+    return side.has(event.from) === side.has(event.node) ? 0.3 : 2
+  }
+
+  #weightOf(kind: string): number {
+    const weight = this.#weights.get(kind) ?? oneOf(this.#stream, weightsOf(kind))
+    this.#weights.set(kind, weight)
+    return weight
   }
 
   /** Draws the faults of the next round. */
@@ -104,7 +128,7 @@ export class RunProfile {
   }
 
   #isTarget(type: string): boolean {
-    return this.#typeFault !== undefined && drawAt(streamSeed(this.#typeSeed, type), 0) < 0.25
+    return this.#typeFault !== undefined && drawAt(streamSeed(this.#typeSeed, type), 0) < 0.3
   }
 
   #nextPartition(): Partition {

@@ -1,11 +1,13 @@
 import type { Bounds } from '../../lab/exploring.ts'
 import type { InvariantViolation } from '../../lab/invariant-violation.ts'
 import type { Batch } from '../held-messages.ts'
+import type { Input } from '../inputs.ts'
 import type { Stimulus } from '../node-states.ts'
 import type { ClusterState, FailingRun, FaultChooser, Round } from '../round.ts'
 import { type OnEnd, Rounds } from '../rounds.ts'
 import type { Space } from '../space.ts'
 import { type StepCache, stepCacheOf } from '../step-caches.ts'
+import { type Ranks, ranksOf } from './features.ts'
 
 /** A state that a run has reached, and the way there. */
 export interface RunState extends ClusterState {
@@ -15,6 +17,8 @@ export interface RunState extends ClusterState {
   readonly depth: number
   /** How much of each bound the run has used. */
   readonly used: Uint8Array
+  /** The same object as the parent's if no look has changed. */
+  readonly ranks: Ranks
 }
 
 /**
@@ -99,7 +103,10 @@ export class RunTree {
     const { round, states, held, used } = this.rounds
     if (typeof result !== 'number') return { violation: result, path: [...pathTo(parent), round] }
     const depth = (parent?.depth ?? -1) + 1
+    const isUnchanged =
+      parent !== undefined && states.every(({ look }, at) => look === parent.states[at]?.look)
     return {
+      ranks: isUnchanged ? parent.ranks : ranksOf(states),
       parent,
       round,
       depth,
@@ -115,5 +122,9 @@ export class RunTree {
 export function pathTo(state: RunState | undefined): readonly Round[] {
   const path: Round[] = []
   for (let at = state; at !== undefined; at = at.parent) path.push(at.round)
-  return path.reverse()
+  return path.toReversed()
+}
+
+export function firstInputOf(choice: Stimulus | Batch): Input {
+  return 'messages' in choice ? (choice.messages[0] as Input) : choice.input
 }

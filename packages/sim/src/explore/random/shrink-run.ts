@@ -3,8 +3,8 @@ import type { Batch } from '../held-messages.ts'
 import type { Input } from '../inputs.ts'
 import type { Stimulus } from '../node-states.ts'
 import type { Deviation, FailingRun, FaultChooser, Round } from '../round.ts'
-import { EndlessRound } from '../rounds.ts'
-import type { RunState, RunTree } from './run-tree.ts'
+import { ignoreEndless } from '../endless-round.ts'
+import { firstInputOf, type RunState, type RunTree } from './run-tree.ts'
 
 const attemptsMax = 1_500
 
@@ -24,7 +24,7 @@ export async function shrinkRun(
   ) {
     onWork()
     at %= candidates.length
-    const found = await replay(tree, root, candidates[at] ?? []).catch(unlessEndless)
+    const found = await replay(tree, root, candidates[at] ?? []).catch(ignoreEndless)
     if (found?.violation.invariant === best.violation.invariant) {
       best = found
       candidates = smallerThan(best.path.slice(root.depth + 1))
@@ -35,11 +35,6 @@ export async function shrinkRun(
     }
   }
   return best
-}
-
-function unlessEndless(error: unknown): undefined {
-  if (error instanceof EndlessRound) return undefined
-  throw error
 }
 
 function smallerThan(rounds: readonly Round[]): readonly (readonly Round[])[] {
@@ -74,15 +69,13 @@ function closestTo(
   { input, counts }: Stimulus,
   choices: readonly (Stimulus | Batch)[],
 ): Stimulus | Batch | undefined {
-  const inputOf = (one: Stimulus | Batch): Input =>
-    'messages' in one ? (one.messages[0] as Input) : one.input
   const alike = choices.filter(
-    (one) => isAlike(inputOf(one), input) && ('messages' in one || one.counts === counts),
+    (one) => isAlike(firstInputOf(one), input) && ('messages' in one || one.counts === counts),
   )
   const event = JSON.stringify(input.event)
   return (
-    alike.find((one) => inputOf(one) === input) ??
-    alike.find((one) => JSON.stringify(inputOf(one).event) === event) ??
+    alike.find((one) => firstInputOf(one) === input) ??
+    alike.find((one) => JSON.stringify(firstInputOf(one).event) === event) ??
     alike[0]
   )
 }
