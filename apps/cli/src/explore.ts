@@ -2,19 +2,18 @@ import { loadLab } from '@lockstep/playground/load-lab'
 import { counted } from '@lockstep/process/internal'
 import {
   type Bounds,
-  type Exploration,
   explore,
   ExploreError,
   type ExploreOptions,
   ScenarioError,
-  type SearchSummary,
 } from '@lockstep/sim'
 import { type Command, InvalidArgumentError } from 'commander'
+import { explorationRows } from './explore-report.ts'
 import { checkFlaws } from './flaws.ts'
-import { replayRows, type Replay, writeReplay } from './replay.ts'
+import { replayRows, writeReplay } from './replay.ts'
 import { repeated, integerBetween } from './terminal/arguments.ts'
 import { expectationOf, expectationText, verdictText } from './terminal/expectation.ts'
-import { labelled, printDiagnostic, printJson, printTable } from './terminal/output.ts'
+import { printDiagnostic, printJson, printTable } from './terminal/output.ts'
 import { setOption } from './terminal/set-option.ts'
 import { exit, flagOf, UsageError } from './terminal/usage.ts'
 
@@ -33,6 +32,8 @@ interface ExploreFlags extends Partial<Record<keyof typeof boundFlags, number>> 
   readonly search?: readonly string[]
   readonly set?: Readonly<Record<string, unknown>>
   readonly depth?: number
+  readonly seed?: number
+  readonly steps?: number
   readonly seconds?: number
   readonly memory: number
   readonly out?: string
@@ -45,12 +46,14 @@ const count = integerBetween(0, 255)
 export function addExplore(program: Command): void {
   const command = program
     .command('explore')
-    .description('Runs small searches of a lab, each of which tries all runs within its bounds.')
+    .description(
+      'Searches a lab for a violation: all runs within small bounds, and random runs beyond them.',
+    )
     .argument('<lab>', "a lab that 'lockstep list' shows, or a file such as ./my-lab.ts")
     .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
     .option(
       '--search <name>',
-      "only this one of the lab's searches; may be given more than once",
+      "only this one of the lab's searches, or 'random' or 'swarm'; may be given more than once",
       repeated,
     )
   for (const [name, text] of Object.entries(boundFlags)) {
@@ -62,8 +65,18 @@ export function addExplore(program: Command): void {
     .option('--depth <number>', 'the most rounds of a run', integerBetween(1, 10_000))
     .option(
       '--seconds <number>',
-      "the limit of time; 60, or 180 for a lab's own searches",
+      'the limit of time; by default random runs take 60, and exhaustive searches up to 180 more',
       integerBetween(1, 1_000_000),
+    )
+    .option(
+      '--steps <number>',
+      'end the random runs after this many steps, on any machine',
+      integerBetween(1, Number.MAX_SAFE_INTEGER),
+    )
+    .option(
+      '--seed <number>',
+      'the seed of the random runs; 1 by default',
+      integerBetween(0, 2 ** 32 - 1),
     )
     .option('--memory <MiB>', 'the limit of memory', integerBetween(64, 1_000_000), 2048)
     .option('--out <file>', 'where to write a counterexample')
@@ -99,15 +112,22 @@ async function exploreCommand(source: string, flags: ExploreFlags): Promise<void
     const found = replay && { verdict, rounds: counterexample.rounds, ...replay }
     printJson({ lab: lab.name, flaws, ...search, verdict, expected, asExpected, speed, found })
   } else {
+    const found = verdict.is === 'holds' ? 'no violation found' : verdictText(verdict)
     const met = verdict.is === 'unknown' ? 'no violation found' : 'as expected'
-    const assessment = asExpected ? met : `but ${expectationText(expected.is)}`
-    printTable(rowsOf(result, assessment, seconds, replay))
+    printTable([
+      ['Verdict', `${found}, ${asExpected ? met : `but ${expectationText(expected.is)}`}`],
+      ['', verdict.text],
+      ...explorationRows(result, seconds, flags.seed ?? 1),
+      ...(replay === undefined ? [] : replayRows(replay)),
+    ])
   }
   process.exitCode = asExpected ? exit.expected : exit.unexpected
 }
 
 function optionsOf(flags: ExploreFlags, began: number): ExploreOptions {
   const named = Object.entries(flags).filter(([name]) => name in boundFlags)
+  const isChosen =
+    named.length > 0 || (flags.bound ?? flags.set ?? flags.search ?? flags.depth) !== undefined
   let noteAt = began + progressEveryMs
   return {
     flaws: flags.flaw ?? [],
@@ -116,14 +136,25 @@ function optionsOf(flags: ExploreFlags, began: number): ExploreOptions {
     config: flags.set ?? {},
     ...(flags.depth !== undefined && { depthMax: flags.depth }),
     ...(flags.seconds !== undefined && { timeoutMs: flags.seconds * 1000 }),
+    withRandomRuns: !isChosen,
+    ...(flags.seed !== undefined && { seed: flags.seed }),
+    ...(flags.steps !== undefined && { stepsMax: flags.steps }),
     memoryBytesMax: flags.memory * 2 ** 20,
-    onProgress: ({ depth, states }) => {
+    onViolation: ({ invariant, text }) => {
+      noteAt = Infinity
+      printDiagnostic(
+        `Found a violation of '${invariant}': ${text}. Preparing a short counterexample.`,
+      )
+    },
+    onProgress: ({ depth, states, runs }) => {
       const now = performance.now()
       if (now < noteAt) return
       noteAt = now + progressEveryMs
-      printDiagnostic(
-        `${Math.round((now - began) / 1000)} s: complete up to depth ${depth}, ${states} states`,
-      )
+      const parts = [
+        ...(states > 0 ? [`complete up to depth ${depth}, ${states} states`] : []),
+        ...(runs === undefined ? [] : [counted(runs, 'random run')]),
+      ]
+      printDiagnostic(`${Math.round((now - began) / 1000)} s: ${parts.join(', ')}`)
     },
   }
 }
@@ -136,53 +167,4 @@ function asUsage(error: unknown): never {
     throw new UsageError(error.message)
   }
   throw error
-}
-
-function rowsOf(
-  { verdict, counterexample, bounds, config, ...search }: Exploration,
-  assessment: string,
-  seconds: number,
-  replay: Replay | undefined,
-): string[][] {
-  const rounds = counterexample?.rounds ?? []
-  const { states, steps, depth, leavesOut, hidden, searches = [] } = search
-  const isOne = searches.length < 2
-  const finder = searches.find(({ end }) => end === 'counterexample')
-  const space = [
-    ['Bounds', pairsText(bounds)],
-    ...labelled('Settings', Object.keys(config).length > 0 ? [pairsText(config)] : []),
-  ]
-  return [
-    ['Verdict', `${verdictText(verdict)}, ${assessment}`],
-    ['', verdict.text],
-    ...(isOne || finder === undefined ? [] : [['Found by', `the search '${finder.name}'`]]),
-    ...(isOne || finder !== undefined ? space : labelled('Searches', searches.map(searchText))),
-    [
-      'Search',
-      `${counted(states, 'state')}, depth ${depth}, ${steps} steps, ${seconds.toFixed(1)} s`,
-    ],
-    ...labelled('Left out', counterexample === undefined ? leavesOut : []),
-    ...labelled(
-      'Not seen',
-      hidden.map((what) => `${what}; such states count as different`),
-    ),
-    ...labelled(
-      'Rounds',
-      rounds.map((round, index) => `${index + 1}. ${round}`),
-    ),
-    ...(replay === undefined ? [] : replayRows(replay)),
-  ]
-}
-
-/** 'votes: exhausted, 1233 states; nodes=3 crashes=1'. */
-function searchText({ name, end, depth, states, bounds }: SearchSummary): string {
-  const allowed = Object.entries(bounds).filter(([, amount]) => amount > 0)
-  const ending = end === 'exhausted' ? end : `complete up to depth ${depth}`
-  return `${name}: ${ending}, ${counted(states, 'state')}; ${pairsText(Object.fromEntries(allowed))}`
-}
-
-function pairsText(values: object): string {
-  return Object.entries(values)
-    .map(([name, value]) => `${name}=${String(value)}`)
-    .join(' ')
 }

@@ -4,7 +4,7 @@ import { type Lab, type Scenario, type Size, type SwarmReport, swarmVerdict } fr
 import type { Command } from 'commander'
 import { faultRows } from './fault-rows.ts'
 import { expectationOf, expectationText, verdictText } from './terminal/expectation.ts'
-import { labelled, printJson, printLine, table } from './terminal/output.ts'
+import { labelled, printDiagnostic, printJson, printLine, table } from './terminal/output.ts'
 import { type Replay, replayRows, writeReplay } from './replay.ts'
 import { progressBar } from './terminal/progress-bar.ts'
 import { isAbort } from './swarm-abort.ts'
@@ -108,6 +108,7 @@ async function search(
 
 async function shrunk(pool: SwarmPool, found: FailedRun): Promise<FailedRun> {
   const { seed } = found
+  printDiagnostic(`Found a violation with seed ${seed}: ${found.verdict.text}. Shrinking its run.`)
   const bar = progressBar('shrinking', undefined)
   const small = await pool.minimize(seed, (runs) => bar.update(runs)).finally(() => bar.stop())
   if (small === 'aborted') return found

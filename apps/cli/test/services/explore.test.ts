@@ -6,13 +6,15 @@ describe('explore', () => {
   test('a counterexample replays to the same violation from its file and its link', async () => {
     await inDirectory(async (cwd) => {
       const args = ['explore', 'raft', '--flaw', 'heal-as-follower', '--json']
-      const { code, stdout } = await lockstep(args, { cwd })
+      const { code, stdout, stderr } = await lockstep(args, { cwd })
       const { verdict, found, ...report } = JSON.parse(stdout)
       expect(code).toBe(0)
+      expect(stderr).toContain('Found a violation')
       expect(report).toMatchObject({
         end: 'counterexample',
         asExpected: true,
         bounds: { nodes: 2 },
+        random: [{ name: 'random' }, { name: 'swarm' }],
         searches: expect.arrayContaining([
           expect.objectContaining({ name: 'two-voters', end: 'counterexample' }),
         ]),
@@ -35,9 +37,23 @@ describe('explore', () => {
       0,
       /unknown \('explore'\), no violation found[^]*Complete up to depth 1[^]*half-log: complete/,
     ],
-    ['--search votes --search two-voters', 0, /holds[^]*of 2 searches[^]*votes: exhausted/],
+    [
+      '--search votes --search two-voters',
+      0,
+      /no violation found, as expected[^]*of 2 searches[^]*votes: exhausted/,
+    ],
+    [
+      '--search random --steps 3000',
+      0,
+      /no violation found[^]*happened: [^]*--seed 1 --steps 3\d{3}/,
+    ],
+    ['--search votes --seed 2', 2, /only to the searches 'random' and 'swarm'/],
     ['--search vote', 2, /no search 'vote'. It has: bootstrap/],
-    ['--flaw vote-twice --bound cuts=0', 1, /holds, but the expected verdict is 'violated'/],
+    [
+      '--flaw vote-twice --bound cuts=0',
+      1,
+      /no violation found, but the expected verdict is 'violated'/,
+    ],
     ['--bound bootstraps=0', 1, /unknown \('explore'\)[^]*never reached.*'became leader'/],
     ['--bound laps=1', 2, /no bound 'laps'. It has: nodes/],
     ['--nodes 0', 2, /nodes: expected at least 1/],
