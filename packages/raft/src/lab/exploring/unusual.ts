@@ -1,5 +1,5 @@
 /**
- * The situations from which random runs search on. Correct code reaches the first two at a failover, and the others
+ * The situations from which random runs search on. Correct code reaches the first three at a failover, and the others
  * hardly ever: they are the steps of the safety argument (§5.4.3), so harm is then only a few rounds away.
  */
 import type { NodeId } from '@lockstep/process'
@@ -41,6 +41,8 @@ export function unusual(looks: ReadonlyMap<NodeId, RaftLook>): readonly string[]
           !agree(a, b, Math.min(lastOf(a), lastOf(b))),
       ),
     ),
+    'two leaders have different voters':
+      new Set(leaders.map(({ groups }) => groups.join(' '))).size > 1,
     'a match index is too high': leaders.some((leader) =>
       leader.matches.some(([id, match]) =>
         holdsFor((look) => look.term <= leader.term && !stores(leader, match)(look))(id),
