@@ -58,6 +58,7 @@ export const challenge = {
     inputs: 'Inputs…',
     search: 'Systematic search…',
     seeds: 'Fresh seeds…',
+    extended: 'No failure so far. The search goes on…',
     shrinking: 'Shrinking…',
   },
   unavailable: 'The sandbox could not start. Check your connection and try again.',

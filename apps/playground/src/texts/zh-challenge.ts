@@ -57,6 +57,7 @@ export const challengeZh: typeof challenge = {
     inputs: '输入表…',
     search: '系统性搜索…',
     seeds: '新的种子…',
+    extended: '目前没有发现问题，搜索仍在继续…',
     shrinking: '正在精简…',
   },
   unavailable: '沙箱无法启动。请检查网络连接，然后重试。',

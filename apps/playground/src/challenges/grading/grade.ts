@@ -4,7 +4,7 @@ import type { Program } from '../answer/program.ts'
 import type { Challenge, Runs, Trial } from '../challenge.ts'
 import { syncMs } from '../generation/workload.ts'
 import { type Diagnosis, diagnose, diagnosisOfCall, isFailure, limits } from './examine.ts'
-import type { Progress, Report } from './report.ts'
+import type { Budget, Progress, Report } from './report.ts'
 import { type Outcome, Runner } from './runner.ts'
 
 /** The number of fixed seeds tried to find a run that illustrates a wrong result. */
@@ -33,6 +33,7 @@ export async function grade(
   program: Program,
   firstSeed: number,
   onProgress: (progress: Progress) => void = () => {},
+  _budget: Budget = {},
 ): Promise<Report> {
   const grading = new Grading(challenge, program, firstSeed, onProgress)
   let outcome: Outcome = { result: 'error', output: [] }
@@ -68,7 +69,7 @@ function isConclusive({ verdict, end, scenario }: Run): boolean {
 }
 
 class Grading {
-  readonly tried: { -readonly [Part in keyof Report['tried']]: number }
+  readonly tried: { -readonly [Part in keyof Report['tried']]: Report['tried'][Part] }
   readonly #challenge: Challenge
   readonly #program: Program
   readonly #runner: Runner

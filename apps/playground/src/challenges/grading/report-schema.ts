@@ -49,6 +49,13 @@ export const reportSchema = v.object({
     states: optional(count),
     seeds: count,
     firstSeed: number,
+    extended: optional(
+      v.object({
+        runs: count,
+        steps: count,
+        faults: v.pipe(v.record(name, count), v.maxEntries(64)),
+      }),
+    ),
   }),
   goal: optional(name),
   note: optional(v.object({ fact: factSchema, line: optional(count), step: optional(count) })),

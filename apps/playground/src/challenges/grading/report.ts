@@ -17,9 +17,32 @@ import type { Recording } from './recording.ts'
 export const results = ['passed', 'unsafe', 'too-careful', 'no-progress', 'error'] as const
 
 /** The stages of grading, in their order. */
-export const stages = ['inputs', 'scenarios', 'generated', 'search', 'seeds', 'shrinking'] as const
+export const stages = [
+  'inputs',
+  'scenarios',
+  'generated',
+  'search',
+  'seeds',
+  'extended',
+  'shrinking',
+] as const
 
-/** Progress within a stage of grading. */
+/** The limits of the extended search, which ends at the first one that it reaches. Without any it does not run. */
+export interface Budget {
+  readonly timeMs?: number
+  /** A report's `firstSeed` and `extended.steps` repeat its search exactly. */
+  readonly stepsMax?: number
+}
+
+/** What the extended search has tried. */
+export interface ExtendedCoverage {
+  readonly runs: number
+  readonly steps: number
+  /** The faults and overlaps that really happened, by the names of the bounds of `explore`, `losses` and `pauses`. */
+  readonly faults: Readonly<Record<string, number>>
+}
+
+/** Progress within a stage of grading. The extended search counts thousandths of its budget. */
 export interface Progress {
   readonly stage: (typeof stages)[number]
   readonly done: number
@@ -39,6 +62,7 @@ export interface Report {
     readonly states?: number
     readonly seeds: number
     readonly firstSeed: number
+    readonly extended?: ExtendedCoverage
   }
   /** The id of the goal that was missed. */
   readonly goal?: string
