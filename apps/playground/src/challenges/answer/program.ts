@@ -87,6 +87,18 @@ export class Program {
     this.#meter.stepped()
   }
 
+  /** Forgets the mistake and the work of the runs so far. */
+  reset(): void {
+    this.mistake = undefined
+    this.#meter.reset()
+  }
+
+  /** The integers from 3 on in the source, which may be the submission's limits and timeouts. */
+  get numbers(): readonly number[] {
+    const literals = this.#source.replaceAll('_', '').match(/\b(0x[\da-f]+|\d+(e\d+)?)/gi) ?? []
+    return [...new Set(literals.map(Number))].filter((one) => one > 2 && Number.isSafeInteger(one))
+  }
+
   /** Like `load`, for an export that must be a function. */
   loadFunction(name: string): (...args: readonly unknown[]) => unknown {
     const found = this.load(name)

@@ -2,7 +2,7 @@ import { SubmissionError } from './submission-error.ts'
 
 /** The limit on loop iterations, and on calls, per step. Reaching either takes a few milliseconds. */
 const perStepMax = 3_000_000
-/** The limit on iterations and calls for an entire grading. */
+/** The limit on iterations and calls for the first stages together, and for each later run. */
 const totalMax = 1_000_000_000
 /** A simulator step costs about this many iterations. */
 const stepWeight = 1_000
@@ -22,6 +22,11 @@ export class WorkMeter {
   constructor(fail: (error: SubmissionError) => never, onHeartbeat: () => void) {
     this.#fail = fail
     this.#onHeartbeat = onHeartbeat
+  }
+
+  reset(): void {
+    this.#total = 0
+    this.#exceeded = undefined
   }
 
   stepped(): void {

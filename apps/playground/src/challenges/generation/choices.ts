@@ -14,6 +14,18 @@ export class Choices {
     return Math.floor(drawAt(this.#seed, this.#draws++) * bound)
   }
 
+  seed(): number {
+    return this.below(2 ** 32)
+  }
+
+  /** An integer from `min` to `max`, with the same chance for each order of magnitude. `0 < min <= max`. */
+  scaled(min: number, max: number): number {
+    let doublings = 1
+    while (min * 2 ** doublings <= max) doublings++
+    const from = min * 2 ** this.below(doublings)
+    return from + this.below(Math.min(from, max - from + 1))
+  }
+
   chance(share: number): boolean {
     return this.below(100) < share * 100
   }

@@ -2,6 +2,8 @@ import type { Run, Scenario } from '@lockstep/sim'
 import { SubmissionError } from '../answer/submission-error.ts'
 import type { Program } from '../answer/program.ts'
 import type { Challenge, Runs, Trial } from '../challenge.ts'
+import { Executor } from '../extended/executor.ts'
+import { searchExtended } from '../extended/search.ts'
 import { syncMs } from '../generation/workload.ts'
 import { type Diagnosis, diagnose, diagnosisOfCall, isFailure, limits } from './examine.ts'
 import type { Budget, Progress, Report } from './report.ts'
@@ -24,21 +26,21 @@ interface Failure {
 }
 
 /**
- * Grades a submission: the table of inputs, the stored and the generated scenarios, a bounded search, and then
- * the seeds from `firstSeed` on. Only the last stage depends on the seed. A safety violation takes precedence over an
- * earlier failure of progress. `onProgress` is called after every run, and periodically during a long one.
+ * Grades a submission: the table of inputs, the stored and the generated scenarios, a bounded search, the seeds from
+ * `firstSeed` on, and an extended search within `budget`. Only the last two depend on the seed. A safety violation takes
+ * precedence over an earlier failure of progress. `onProgress` is called after every run, and periodically during a long one.
  */
 export async function grade(
   challenge: Challenge,
   program: Program,
   firstSeed: number,
   onProgress: (progress: Progress) => void = () => {},
-  _budget: Budget = {},
+  budget: Budget = {},
 ): Promise<Report> {
   const grading = new Grading(challenge, program, firstSeed, onProgress)
   let outcome: Outcome = { result: 'error', output: [] }
   try {
-    outcome = await grading.outcome()
+    outcome = await grading.outcome(budget)
   } catch (error) {
     program.report(error)
   }
@@ -90,7 +92,7 @@ class Grading {
     program.onWork = () => onProgress(this.#progress)
   }
 
-  async outcome(): Promise<Outcome> {
+  async outcome(budget: Budget): Promise<Outcome> {
     const runs = this.#challenge.runsOf(this.#program)
     const input = this.#checkInputs()
     if (this.#program.mistake !== undefined) return { result: 'error', output: [] }
@@ -103,7 +105,9 @@ class Grading {
     if (searched !== undefined) return searched
     if (stored !== undefined) return this.#explain(stored)
     if (generated !== undefined) return this.#explain(generated)
-    return (await this.#runSeeds(runs)) ?? this.#passed(runs)
+    const outcome = (await this.#runSeeds(runs)) ?? (await this.#passed(runs))
+    if (outcome.result !== 'passed' || this.#program.mistake !== undefined) return outcome
+    return (await this.#runExtended(runs, budget)) ?? outcome
   }
 
   #checkInputs(): Diagnosis | undefined {
@@ -222,6 +226,33 @@ class Grading {
       return { ...(await this.#runner.explainFailure({ scenario: small })), found: { seed, steps } }
     }
     return undefined
+  }
+
+  async #runExtended({ strategies }: Runs, budget: Budget): Promise<Outcome | undefined> {
+    if (strategies === undefined || (budget.timeMs ?? budget.stepsMax) === undefined)
+      return undefined
+    const executor = new Executor(this.#challenge, this.#program)
+    const report = (progress: Progress): void => this.#reportProgress(progress)
+    const finding = await searchExtended(
+      executor,
+      strategies(),
+      this.tried.firstSeed,
+      budget,
+      report,
+    )
+    const { runs, steps, faults } = executor.coverage
+    if (steps > 0) this.tried.extended = { runs, steps, faults }
+    if (finding === undefined) return undefined
+    if ('call' in finding)
+      return { ...diagnosisOfCall(this.#challenge.goals, finding.call), output: [] }
+    const { trial, searched } = finding
+    if (searched !== undefined) {
+      const outcome = await new Runner(searched, this.#program, report).explainFailure(trial)
+      return { ...outcome, isFoundBySearch: true }
+    }
+    const isSeeded = this.#challenge.isProtocol !== true
+    const scenario = isSeeded ? await this.#runner.shrunk(trial.scenario) : trial.scenario
+    return this.#explain({ trial: { ...trial, scenario }, isFinal: true, isGenerated: true })
   }
 
   async #passed({ trials, seeded }: Runs): Promise<Outcome> {

@@ -4,6 +4,7 @@ import { SubmissionError } from '../answer/submission-error.ts'
 import type { Program } from '../answer/program.ts'
 import type { ChallengeCard } from '../card.ts'
 import type { Challenge } from '../challenge.ts'
+import { furtherSeeds } from '../extended/samples.ts'
 import { withErrorReporting } from './error-reporting.ts'
 
 const lab = v.object({ name: v.string(), processes: v.function(), client: v.function() })
@@ -16,9 +17,11 @@ export function labChallenge(card: ChallengeCard): Challenge {
     runsOf: (program) => {
       const own = labIn(program)
       const safe = own.experiments.filter(({ expect }) => expect.is === 'holds')
+      const seeded = [parseScenario(own.scenario, [own])]
       return {
         trials: safe.map(({ scenario }) => ({ scenario: parseScenario(scenario, [own]) })),
-        seeded: [parseScenario(own.scenario, [own])],
+        seeded,
+        strategies: () => [furtherSeeds(seeded)],
         seeds,
       }
     },

@@ -15,7 +15,6 @@ import {
   type NodeOperation,
   type NodeProgram,
   nodeIds,
-  type OperationDraw,
   type ServerDefinition,
 } from '@lockstep/sim'
 import { SubmissionError } from '../answer/submission-error.ts'
@@ -23,16 +22,18 @@ import type { Program } from '../answer/program.ts'
 import { formatValue } from '../answer/format-value.ts'
 import type { ChallengeCard } from '../card.ts'
 import type { Challenge, Runs } from '../challenge.ts'
+import { timedRuns } from '../extended/timed-runs.ts'
 import { generatedScenarios } from '../generation/generate.ts'
-import { workloadOf } from '../generation/workload.ts'
+import { type OperationSource, workloadOf } from '../generation/workload.ts'
 import { withErrorReporting } from './error-reporting.ts'
 import type { ResultType } from './result-type.ts'
 import { type ProtocolSearch, searchOf } from './protocol-search.ts'
 
 /** The test suite of a protocol challenge. Its scenarios use the challenge's id as their `lab`. */
-export interface ProtocolExam<Op extends NodeOperation> extends Runs, CallingOptions<Op> {
-  /** Generates one operation of the workload. */
-  operation(drawn: OperationDraw): Op
+export interface ProtocolExam<Op extends NodeOperation>
+  extends Runs,
+    CallingOptions<Op>,
+    OperationSource<Op> {
   readonly finalReads: readonly Op[]
   /** The type of the reply, by the type of the operation. Other replies are only acknowledgements. */
   readonly replies: Readonly<Record<string, ResultType<unknown>>>
@@ -59,30 +60,31 @@ export function protocolChallenge<Op extends NodeOperation>(
   if ((exam.search === undefined) !== (exam.searchRounds === undefined)) {
     throw new RangeError(`The challenge ${card.id} needs both search and searchRounds, or neither`)
   }
-  const { combinedSteps = 0 } = exam
+  const { combinedSteps = 0, clientsMax = 1 } = exam
+  if (!(Number.isInteger(clientsMax) && clientsMax >= 1 && clientsMax <= 500)) {
+    throw new RangeError(`The clientsMax of ${card.id} must be an integer from 1 to 500`)
+  }
   if (!(Number.isInteger(combinedSteps) && combinedSteps >= 0 && combinedSteps <= 1_000_000)) {
     throw new RangeError(`The combinedSteps of ${card.id} must be an integer from 0 to 1,000,000`)
   }
   return {
     ...card,
     isProtocol: true,
-    runsOf: () => runsOf(exam),
+    runsOf: (program) => runsOf(exam, program),
     callsOf: () => [],
     labOf: (program) => withErrorReporting(labOf(card, exam, program), program),
   }
 }
 
-function runsOf<Op extends NodeOperation>(exam: ProtocolExam<Op>): Runs {
+function runsOf<Op extends NodeOperation>(exam: ProtocolExam<Op>, program: Program): Runs {
   const { trials, seeded, services = {}, combinedSteps = 18_000 } = exam
   const stored = trials.map(({ scenario }) => scenario)
-  const workload = workloadOf(
-    (drawn) => exam.operation(drawn),
-    seeded,
-    stored,
-    Object.keys(services),
-  )
+  const workload = workloadOf(exam, seeded, stored, Object.keys(services))
   return {
-    ...(workload && { generate: () => generatedScenarios(workload, combinedSteps) }),
+    ...(workload && {
+      generate: () => generatedScenarios(workload, combinedSteps),
+      strategies: () => timedRuns(workload, program.numbers),
+    }),
     ...exam,
   }
 }

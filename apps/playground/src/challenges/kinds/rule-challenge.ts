@@ -4,6 +4,8 @@ import { type Call, Program } from '../answer/program.ts'
 import { formatValue } from '../answer/format-value.ts'
 import type { Bilingual, ChallengeCard } from '../card.ts'
 import type { Challenge, Runs } from '../challenge.ts'
+import { drawnInputs, furtherSeeds } from '../extended/samples.ts'
+import type { ValueDraws } from '../extended/values.ts'
 import type { ResultType } from './result-type.ts'
 
 /** The test suite of a rule challenge. */
@@ -15,6 +17,8 @@ export interface RuleExam<Args extends readonly unknown[], Result> extends Runs 
   lab(rule: (...args: Args) => Result): Lab
   /** The table of inputs. */
   readonly inputs: readonly Args[]
+  /** Draws one further input, for the extended search. */
+  readonly input?: (values: ValueDraws) => Args
   /**
    * The id of the goal that a result misses, or `undefined` if the result is one of the right ones. `rule`
    * evaluates the submission on other inputs.
@@ -73,17 +77,32 @@ export function ruleChallenge<Args extends readonly unknown[], Result>(
       ...(why && { why }),
     }
   }
+  const callWith = (program: Program, args: Args): Call =>
+    checkCall(program, args, ruleOf(program)(...args))
   return {
     ...card,
-    runsOf: () => exam,
+    runsOf: (program) => runsOf(exam, (args) => callWith(program, args)),
     labOf: (program) =>
       exam.lab((...args) => {
         const result = ruleOf(program)(...args)
         program.observer?.called(checkCall(program, args, result))
         return result
       }),
-    callsOf: (program) =>
-      exam.inputs.map((args) => checkCall(program, args, ruleOf(program)(...args))),
+    callsOf: (program) => exam.inputs.map((args) => callWith(program, args)),
+  }
+}
+
+function runsOf<Args extends readonly unknown[], Result>(
+  exam: RuleExam<Args, Result>,
+  callWith: (args: Args) => Call,
+): Runs {
+  const { input, seeded } = exam
+  return {
+    strategies: () => [
+      ...(input ? [drawnInputs((values) => callWith(input(values)))] : []),
+      furtherSeeds(seeded),
+    ],
+    ...exam,
   }
 }
 

@@ -14,6 +14,7 @@ export const challenges: readonly Challenge[] = [
     inputs: combinations([100_000, 2 ** 40], [-60_000, -6, -2, -1, 0, 1, 2, 6, 2 ** 33]).map(
       ([last, ahead]) => [last + ahead, last],
     ),
+    input: (values) => [values.integer(0, 2 ** 42), values.integer(0, 2 ** 42)],
     missed: ([clockTick, lastTick], standing) => {
       if (standing === 'later') return clockTick > lastTick ? undefined : 'unique'
       if (standing === 'same') return clockTick === lastTick ? undefined : 'true-time'

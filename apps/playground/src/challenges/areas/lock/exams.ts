@@ -65,6 +65,7 @@ export const challenges: readonly Challenge[] = [
         seats: { mayPass: (highest, token) => mayPass(...displayTokens(highest, token)) },
       }),
     inputs: combinations(tokens, tokens.slice(1)),
+    input: (values) => [values.integer(0, 2 ** 52), values.integer(1, 2 ** 52)],
     missed: ([highest, token], passes) => {
       if (token < highest) return passes ? 'fenced' : undefined
       return passes ? undefined : 'holder'
@@ -81,6 +82,10 @@ export const challenges: readonly Challenge[] = [
     inputs: combinations([0, 5_000], [0, 1, 40, 300], [150, 400, 30_000, 3_600_000, 2 ** 32]).map(
       ([askedAt, delay, ttl]) => [askedAt, askedAt + delay, ttl],
     ),
+    input: (values) => {
+      const [askedAt, ttl] = [values.integer(0, 2 ** 31), values.integer(150, 2 ** 30)]
+      return [askedAt, askedAt + values.integer(0, 2 * ttl), ttl]
+    },
     missed: ([askedAt, answeredAt, ttl], until) => {
       // A lock that ends before its reply has come is never used, whenever it ends.
       const used = Math.max(until, answeredAt)

@@ -201,6 +201,10 @@ export const challenges: readonly Challenge[] = [
     returns: resultTypes.boolean,
     lab: (mayVoteFor) => raftLabWith({ mayVoteFor }),
     inputs: combinations([...servers, 'n10'], [undefined, ...servers, 'n10']),
+    input: (values) => {
+      const candidate = values.name()
+      return [candidate, values.pick([undefined, candidate, values.name()])]
+    },
     missed: ([candidate, votedFor], votes) => {
       if (votedFor === undefined) return votes ? undefined : 'elects'
       if (votedFor === candidate) return votes ? undefined : 'repeats'
@@ -219,6 +223,13 @@ export const challenges: readonly Challenge[] = [
           rule({ lastTerm, lastIndex }, { lastTerm: ownTerm, lastIndex: ownIndex }),
       }),
     inputs: combinations(logEnds, logEnds),
+    input: (values) => {
+      const end = (): LogEnd => {
+        const lastTerm = values.integer(0, 2 ** 31 - 1)
+        return { lastTerm, lastIndex: lastTerm === 0 ? 0 : values.integer(1, 2 ** 40 - 1) }
+      }
+      return [end(), end()]
+    },
     missed: ([candidate, own], votes) => {
       const isBehind =
         (candidate.lastTerm - own.lastTerm || candidate.lastIndex - own.lastIndex) < 0
@@ -249,6 +260,10 @@ export const challenges: readonly Challenge[] = [
             ? []
             : [[agreed, hasConflict ? agreed + 1 : undefined, agreed + more] as const],
       ),
+      input: (values) => {
+        const [agreed, more] = [values.integer(0, 2 ** 40), values.integer(0, 2 ** 33)]
+        return [agreed, more > 0 ? values.pick([agreed + 1, undefined]) : undefined, agreed + more]
+      },
       missed: ([agreed, conflict, last], kept) => {
         if (kept < (conflict === undefined ? last : agreed)) return 'keeps'
         return conflict !== undefined && kept >= conflict ? 'matches' : undefined
@@ -275,6 +290,16 @@ export const challenges: readonly Challenge[] = [
         { term, voters },
         copies,
       ]),
+    input: (values) => {
+      const [voters, term] = [values.integer(1, 101), values.integer(1, 2 ** 31 - 1)]
+      const half = Math.ceil(voters / 2)
+      const copies = values.pick([half, half + 1, voters - 1, values.integer(1, voters)])
+      const entry = {
+        index: values.integer(1, 2 ** 40),
+        term: values.pick([term, values.integer(1, term)]),
+      }
+      return [entry, { term, voters }, Math.max(1, Math.min(voters, copies))]
+    },
     missed: ([entry, { term, voters }, copies], commits) => {
       const isSafe = copies > voters / 2 && entry.term === term
       if (isSafe) return commits ? undefined : 'minority'

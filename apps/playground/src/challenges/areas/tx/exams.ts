@@ -2,6 +2,7 @@ import { answersDespiteFaults, type Scenario } from '@lockstep/sim'
 import { txLab, txLabWith } from '@lockstep/tx/lab'
 import { txAt, txRecovery, txSaga, txTcc } from './cards.ts'
 import { type Challenge, lessonTrial, type Trial } from '../../challenge.ts'
+import type { ValueDraws } from '../../extended/values.ts'
 import { resultTypes } from '../../kinds/result-type.ts'
 import { combinations, ruleChallenge } from '../../kinds/rule-challenge.ts'
 import { whyRecovery, whySaga, whyTry, whyUndo } from './reasons.ts'
@@ -94,6 +95,23 @@ const stepStates = ['succeeded', 'started', 'not-started'] as const
 const images = [null, '90', '100', '105']
 const transactionLists = [[], ['t7'], ['t1', 't7', 't9'], ['t1', 't70']]
 
+function recoveryInput(values: ValueDraws): RecoveryArgs {
+  const [name, other, transaction] = [values.name(), values.name(), values.name()]
+  const list = (): string[] => {
+    const length = values.integer(0, values.pick([3, 3, 3, 12, 300]))
+    const others = Array.from({ length }, () => values.name())
+    return values.pick([
+      others,
+      others,
+      others.toSpliced(values.integer(0, length), 0, transaction),
+    ])
+  }
+  return [
+    { transaction, coordinator: values.pick([name, name, other]) },
+    { name, committed: list(), running: list() },
+  ]
+}
+
 const missedByTry: Readonly<Record<FenceState, Partial<Record<Handling, keyof typeof whyTry>>>> = {
   none: { repeat: 'honest', refuse: 'commits' },
   tried: { run: 'once', refuse: 'commits' },
@@ -120,6 +138,12 @@ export const challenges: readonly Challenge[] = [
     inputs: combinations(stepStates, stepStates, stepStates).map((states) => [
       states.map((state, at) => ({ name: ['order', 'stock', 'account'][at] ?? '', state })),
     ]),
+    input: (values) => [
+      Array.from({ length: values.integer(1, 40) }, () => ({
+        name: values.name(),
+        state: values.pick(stepStates),
+      })),
+    ],
     missed: ([steps], names) => {
       const required = steps.filter(({ state }) => state !== 'not-started').map(({ name }) => name)
       if (required.some((name) => !names.includes(name))) return 'atomic'
@@ -185,6 +209,7 @@ export const challenges: readonly Challenge[] = [
         { name, committed, running },
       ],
     ),
+    input: recoveryInput,
     missed: ([{ transaction, coordinator }, { name, committed, running }], rollsBack) => {
       const mayCommit = coordinator !== name || [...committed, ...running].includes(transaction)
       if (mayCommit) return rollsBack ? 'atomic' : undefined
@@ -206,6 +231,10 @@ export const challenges: readonly Challenge[] = [
       lab: (rule) =>
         txLabWith({ at: { undo: ({ before, after }, now) => rule(before, after, now) } }),
       inputs: combinations(images, images, images),
+      input: (values) => {
+        const rows = [null, values.text(), values.text(), values.text()]
+        return [values.pick(rows), values.pick(rows), values.pick(rows)]
+      },
       missed: ([before, after, now], action) => {
         const isForeign = now !== before && now !== after
         if (action === 'restore') return isForeign ? 'foreign' : undefined

@@ -3,6 +3,7 @@ import { answersDespiteFaults, type Scenario } from '@lockstep/sim'
 import { zabLab, zabLabWith } from '@lockstep/zab/lab'
 import { zabVote } from './cards.ts'
 import { type Challenge, lessonTrial, type Trial } from '../../challenge.ts'
+import type { ValueDraws } from '../../extended/values.ts'
 import { resultTypes } from '../../kinds/result-type.ts'
 import { combinations, ruleChallenge } from '../../kinds/rule-challenge.ts'
 import { whyVote } from './reasons.ts'
@@ -23,6 +24,18 @@ const votes: readonly Vote[] = combinations(servers, [1, 2, 3], [1, 2], [1, 9, 2
     epoch,
     zxid: { epoch: zxidEpoch, counter },
   }))
+
+/** Two votes that share some of their fields. Epochs and counters have 32 bits, as in ZooKeeper. */
+function drawnVotes(values: ValueDraws): readonly [Vote, Vote] {
+  const epochs = [0, 1, 2].map(() => values.integer(0, 2 ** 31 - 1))
+  const counters = [0, 1].map(() => values.integer(0, 2 ** 32 - 1))
+  const vote = (): Vote => {
+    const both = [values.pick(epochs), values.pick(epochs)]
+    const zxid = { epoch: Math.min(...both), counter: values.pick(counters) }
+    return { server: `n${values.integer(1, 255)}`, epoch: Math.max(...both), zxid }
+  }
+  return [vote(), vote()]
+}
 
 function missed(vote: Vote, than: Vote, isBetter: boolean, rule: Rule): string | undefined {
   const order =
@@ -119,6 +132,7 @@ export const challenges: readonly Challenge[] = [
           ),
       }),
     inputs: combinations(votes, votes),
+    input: drawnVotes,
     missed: ([vote, than], isBetter, rule) => missed(vote, than, isBetter, rule),
     why: ([vote, than]) => whyVote[firstDifference(vote, than)],
     trials: [

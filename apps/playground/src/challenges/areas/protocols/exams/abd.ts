@@ -2,7 +2,7 @@ import { abd } from '../cards/replication.ts'
 import type { Challenge } from '../../../challenge.ts'
 import { protocolChallenge } from '../../../kinds/protocol-challenge.ts'
 import { resultTypes } from '../../../kinds/result-type.ts'
-import { linearizable, type RegisterOperation, readOrWrite, write } from './register.ts'
+import { anyInteger, linearizable, type RegisterOperation, readOrWrite, write } from './register.ts'
 import {
   partition,
   available,
@@ -232,6 +232,7 @@ const shortcuts = [
 
 export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd, {
   operation: readOrWrite,
+  vary: anyInteger,
   nodeOf: withoutRetry,
   dropsDuplicates: true,
   finalReads: readsAt(3),

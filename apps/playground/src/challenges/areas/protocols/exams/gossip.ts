@@ -11,6 +11,7 @@ import {
 } from '@lockstep/sim'
 import { causalDelivery, growOnlyCounter, reliableBroadcast } from '../cards/gossip.ts'
 import type { Challenge, Trial } from '../../../challenge.ts'
+import type { ValueDraws } from '../../../extended/values.ts'
 import { protocolChallenge } from '../../../kinds/protocol-challenge.ts'
 import { resultTypes } from '../../../kinds/result-type.ts'
 import { neverShrinks } from './never-shrinks.ts'
@@ -33,6 +34,10 @@ const times = { nodes: 3, timeoutMs: 4_000, quietMs: 3_000 }
 const broadcast = (node: string, value: string) => ({ type: 'Broadcast', node, value })
 /** The values' names do not reveal their order. */
 const valueAt = (index: number): string => `m${(index * 37 + 11) % 1_009}`
+const anyText =
+  (values: ValueDraws) =>
+  <Op extends BroadcastOperation>(op: Op): Op =>
+    op.value === undefined ? op : { ...op, value: values.distinctText() }
 const allIsolated = partition(['n1', 'n2', 'n3'], 0, 900)
 const earlyHeal = { healMs: 900 }
 const lateHeal = { healMs: longMs }
@@ -51,6 +56,8 @@ function reliableBroadcastChallenge(): Challenge {
   return protocolChallenge<NodeOperation & BroadcastOperation>(reliableBroadcast, {
     operation: ({ index, node, draw }) =>
       draw('kind') < 0.7 ? broadcast(node, valueAt(index)) : read(node),
+    vary: anyText,
+    clientsMax: 300,
     finalReads: readsAt(3),
     replies: { Read: resultTypes.strings },
     judges: [deliveryIntegrity, eventualDelivery],
@@ -106,6 +113,9 @@ function growOnlyCounterChallenge(): Challenge {
   return protocolChallenge<NodeOperation & CounterOperation>(growOnlyCounter, {
     operation: ({ node, draw }) =>
       draw('kind') < 0.6 ? add(node, 1 + Math.floor(300 * draw('amount') ** 4)) : read(node),
+    vary: (values) => (op) =>
+      op.amount === undefined ? op : { ...op, amount: values.integer(1, 1e6) },
+    clientsMax: 300,
     nodeOf: withoutRetry,
     dropsDuplicates: true,
     finalReads: readsAt(3),
@@ -168,6 +178,8 @@ function causalDeliveryChallenge(): Challenge {
   return protocolChallenge<NodeOperation & BroadcastOperation>(causalDelivery, {
     operation: ({ index, node, draw }) =>
       draw('kind') < 0.5 ? broadcast(node, valueAt(index)) : read(node),
+    vary: anyText,
+    clientsMax: 300,
     finalReads: readsAt(3),
     replies: { Read: resultTypes.strings },
     judges: [deliveryIntegrity, causalOrder, eventualDelivery],

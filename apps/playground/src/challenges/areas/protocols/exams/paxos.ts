@@ -243,6 +243,11 @@ export const paxosChallenge: Challenge = protocolChallenge<
   NodeOperation & { readonly value: string }
 >(paxos, {
   operation: ({ index, node }) => propose(node, String.fromCharCode(65 + ((index * 7) % 26))),
+  vary: (values) => (op) => ({
+    ...op,
+    value: values.pick([true, true, true, false]) ? values.distinctText() : values.text(),
+  }),
+  clientsMax: 6,
   // Every attempt starts another proposer, and too many of them outbid each other whatever their backoff is.
   attemptMs: 6_000,
   finalReads: [propose('n1', 'X'), propose('n3', 'Y')],

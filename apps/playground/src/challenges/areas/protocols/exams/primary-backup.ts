@@ -4,7 +4,7 @@ import { primaryBackup } from '../cards/replication.ts'
 import type { Challenge } from '../../../challenge.ts'
 import { protocolChallenge } from '../../../kinds/protocol-challenge.ts'
 import { resultTypes } from '../../../kinds/result-type.ts'
-import { linearizable, type RegisterOperation, readOrWrite, write } from './register.ts'
+import { anyInteger, linearizable, type RegisterOperation, readOrWrite, write } from './register.ts'
 import {
   partition,
   available,
@@ -36,6 +36,7 @@ export const primaryBackupChallenge: Challenge = protocolChallenge<RegisterOpera
   primaryBackup,
   {
     operation: readOrWrite,
+    vary: anyInteger,
     nodeOf: (op, attempt, nodes) =>
       op.type === 'Read'
         ? nodes[(nodes.indexOf(op.node) + attempt) % 2]

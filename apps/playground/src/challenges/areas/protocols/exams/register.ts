@@ -1,6 +1,7 @@
 import { judgeLinearizable, type RegisterOp, type RegisterValue, register } from '@lockstep/check'
 import type { History } from '@lockstep/process'
 import type { Judge, NodeOperation, OperationDraw } from '@lockstep/sim'
+import type { ValueDraws } from '../../../extended/values.ts'
 import { read } from '../../scenarios.ts'
 
 /** Writes `value` to a register that starts at 0, or reads it. */
@@ -13,6 +14,12 @@ export const write = (node: string, value: number) => ({ type: 'Write', node, va
 /** Later writes do not have higher values. */
 export const readOrWrite = ({ index, node, draw }: OperationDraw): RegisterOperation =>
   draw('kind') < 0.5 ? write(node, ((index * 37) % 101) + 1) : read(node)
+
+/** Values recur, and include the initial 0. A difference of two fits into Java's `int`. */
+export const anyInteger =
+  (values: ValueDraws) =>
+  (op: RegisterOperation): RegisterOperation =>
+    op.value === undefined ? op : { ...op, value: values.integer(-1e9, 1e9) }
 
 export const linearizable: Judge<RegisterOperation, number> = {
   name: 'linearizability',

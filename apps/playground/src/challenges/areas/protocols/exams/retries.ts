@@ -1,6 +1,7 @@
 import { countedOnce, type NodeOperation, nodeIds, uniqueAnswers } from '@lockstep/sim'
 import { atMostOnce, uniqueIds } from '../cards/retries.ts'
 import type { Challenge, Trial } from '../../../challenge.ts'
+import type { ValueDraws } from '../../../extended/values.ts'
 import { protocolChallenge } from '../../../kinds/protocol-challenge.ts'
 import { resultTypes } from '../../../kinds/result-type.ts'
 import {
@@ -21,10 +22,26 @@ const increment = (client: string, seq: number) => ({
 })
 const first = [0, 100, increment('c1', 1)] as const
 
+/** Each client has a name of its own, and its numbers rise by one or with gaps. They fit into Java's `int`. */
+function anyClients(values: ValueDraws): (op: NodeOperation, client: number) => NodeOperation {
+  const last = new Map<number, ReturnType<typeof increment>>()
+  const gapMax = values.pick([1, 12, 1e6])
+  return (_op, client) => {
+    const before = last.get(client)
+    const op = before
+      ? increment(before.client, before.seq + values.integer(1, gapMax))
+      : increment(values.name(), values.integer(1, values.pick([1, 25, 1e9])))
+    last.set(client, op)
+    return op
+  }
+}
+
 function atMostOnceChallenge(): Challenge {
   const { steady, chaotic } = scenariosOf(atMostOnce, { nodes: 1, timeoutMs: 4_000, quietMs: 500 })
   return protocolChallenge<NodeOperation>(atMostOnce, {
     operation: ({ index, client }) => increment(`c${client + 1}`, index + 1),
+    vary: anyClients,
+    clientsMax: 500,
     finalReads: [increment('final', 1)],
     replies: { Increment: resultTypes.number },
     judges: [countedOnce, uniqueAnswers],
@@ -69,6 +86,7 @@ function uniqueIdsChallenge(): Challenge {
   )
   return protocolChallenge<NodeOperation>(uniqueIds, {
     operation: ({ node }) => next(node),
+    clientsMax: 500,
     finalReads: ['n1', 'n2', 'n3'].map(next),
     replies: { Next: resultTypes.upTo(99_999) },
     judges: [uniqueAnswers],

@@ -1,0 +1,48 @@
+import { dropReasons, type TraceEvent } from '@lockstep/process'
+import type { Run } from '@lockstep/sim'
+import type { ExtendedCoverage } from '../grading/report.ts'
+
+/** Counts what has happened, from the traces: a fault that met no message and no write does not count. */
+export class Coverage implements ExtendedCoverage {
+  runs = 0
+  steps = 0
+  readonly faults: Record<string, number> = {}
+
+  add(kind: string, count = 1): void {
+    if (count > 0) this.faults[kind] = (this.faults[kind] ?? 0) + count
+  }
+
+  addRun({ trace, steps }: Run): void {
+    this.runs++
+    this.steps += Math.max(1, steps)
+    /** The faults in force that have not met a message or a write yet, by their kind and place. */
+    const unmet = new Set<string>()
+    let inFlight = 0
+    let cutAt = -1
+    let countedCutAt = -1
+    for (const event of trace.events()) {
+      const { kind, node, peer, value, at } = event
+      if (kind === 'invoke' && inFlight++ > 0) this.add('overlaps')
+      else if (kind === 'ok' || kind === 'fail' || kind === 'info') inFlight--
+      else if (kind === 'cut') cutAt = at
+      else if (kind === 'drop' && dropReasons[value] === 'cut' && countedCutAt < cutAt) {
+        countedCutAt = cutAt
+        this.add('partitions')
+      } else if (kind === 'slow' || kind === 'stall') {
+        const place = kind === 'slow' ? `${node}>${peer}` : `${node}`
+        if (value > 0) unmet.add(place)
+        else unmet.delete(place)
+      } else if (kind === 'send' && unmet.size > 0 && unmet.delete(`${node}>${peer}`))
+        this.add('delays')
+      else if (kind === 'append' && unmet.delete(`${node}`)) this.add('stalls')
+      else this.#addEvent(event)
+    }
+  }
+
+  #addEvent({ kind, value }: TraceEvent): void {
+    if (kind === 'crash') this.add(value > 0 ? 'partialWrites' : 'crashes')
+    else if (kind === 'duplicate') this.add('duplicates')
+    else if (kind === 'pause') this.add('pauses')
+    else if (kind === 'drop' && dropReasons[value] === 'loss') this.add('losses')
+  }
+}
