@@ -103,7 +103,7 @@ async function play(
 }
 
 async function checkedRun(file: string): Promise<string> {
-  const { readSavedRun } = await import('@lockstep/playground/challenges')
+  const { readSavedRun } = await import('@lockstep/grader')
   if (readSavedRun(await readText(file)) !== undefined) return file
   throw new UsageError(`${file} is no run that 'maelstrom test' or 'challenge' has saved.`)
 }

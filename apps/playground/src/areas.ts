@@ -11,7 +11,7 @@ import { treeLab } from '@lockstep/zab/tree-lab'
 import type { QuickStarts } from './session/protocol.ts'
 
 // After adding a lab, run `npm run areas -w apps/playground`. It regenerates the derived lists, which a test checks,
-// and finds the optional parts: `challenges/areas/NAME/{cards,exams}.ts` and `node/gateways/NAME.ts`.
+// and finds the optional parts: `apps/grader/src/areas/NAME/{cards,exams}.ts` and `node/gateways/NAME.ts`.
 
 /** The labs of all simulated areas. Adding a lab here registers its area. */
 export const labs: readonly Lab[] = [raftLab, zabLab, treeLab, idLab, lockLab, txLab, shopLab]

@@ -68,3 +68,21 @@ export { livenessVerdict } from './verdicts.ts'
 export { dataDigest } from './lab/data-digest.ts'
 export { Heap } from './heap.ts'
 export { OpenPlan } from './kit/open-plan.ts'
+export { FaultEvents } from './record/fault-events.ts'
+export { historyCards, type OperationCard } from './record/history-cards.ts'
+export { chunksOf, isSameRow, type Rows, RowsBuilder, rowsPerChunk } from './record/rows.ts'
+export { sharedCopy } from './record/shared-copy.ts'
+export {
+  type ShownSummary,
+  type SummaryChange,
+  SummaryTracker,
+  withLogChange,
+} from './record/summary-tracker.ts'
+export {
+  describeStep,
+  operatorsOf,
+  type RunVocabulary,
+  stepAround,
+  type StepDescription,
+  vocabularyOf,
+} from './record/vocabulary.ts'

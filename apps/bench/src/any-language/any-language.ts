@@ -8,7 +8,7 @@ import {
   javaFilesOf,
   loadChallenges,
   type Report,
-} from '@lockstep/playground/challenges'
+} from '@lockstep/grader'
 import { inDirectory } from '@lockstep/servers'
 import { ownCpuUs } from '../processes.ts'
 

@@ -12,7 +12,7 @@ import {
   loadChallenges,
   type Report,
   starterOf,
-} from '@lockstep/playground/challenges'
+} from '@lockstep/grader'
 import { messageOf } from '@lockstep/process/async'
 import { type Command, Option } from 'commander'
 import { seed } from '../terminal/arguments.ts'

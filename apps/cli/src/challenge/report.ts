@@ -1,4 +1,4 @@
-import { type Challenge, type Report, sayNote, timelineOf } from '@lockstep/playground/challenges'
+import { type Challenge, type Report, sayNote, timelineOf } from '@lockstep/grader'
 import { counted } from '@lockstep/process/internal'
 import { encodeLink } from '@lockstep/sim'
 import { challengeUrl } from '../page-url.ts'

@@ -67,7 +67,7 @@ async function runTests(
     ]
     const saved =
       simulation !== undefined && verdict.is !== 'holds'
-        ? (await import('@lockstep/playground/challenges')).savedTest(simulation)
+        ? (await import('@lockstep/grader')).savedTest(simulation)
         : undefined
     const artifacts = {
       seed,

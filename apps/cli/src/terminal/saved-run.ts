@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { SavedRun } from '@lockstep/playground/challenges'
+import type { SavedRun } from '@lockstep/grader'
 import { messageOf } from '@lockstep/process/async'
 import { removeFile } from '@lockstep/process/internal/node'
 import { printDiagnostic } from './output.ts'
@@ -17,7 +17,7 @@ export async function saveRunFile(
   try {
     await removeFile(file)
     if (run === undefined) return undefined
-    const text = (await import('@lockstep/playground/challenges')).savedRunText(run)
+    const text = (await import('@lockstep/grader')).savedRunText(run)
     if (text === undefined) throw new RangeError('it is larger than the page accepts')
     await mkdir(directory, { recursive: true })
     await writeFile(file, text)

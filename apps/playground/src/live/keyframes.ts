@@ -1,6 +1,6 @@
 import type { NodeId, TraceKind } from '@lockstep/process'
+import { withLogChange } from '@lockstep/sim/internal'
 import type { FromSession, Keyframe, Rows, SummaryChange } from '../session/protocol.ts'
-import { withLogChange } from '../session/summary-tracker.ts'
 
 /** A row whose effect lasts. */
 interface LastingRow {

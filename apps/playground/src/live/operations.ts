@@ -1,6 +1,6 @@
 import type { HistoryEvent } from '@lockstep/process'
 import type { Lab } from '@lockstep/sim'
-import { historyCards } from '../session/history-cards.ts'
+import { historyCards } from '@lockstep/sim/internal'
 import type { OperationCard } from '../session/protocol.ts'
 import type { Send } from '../session/run.ts'
 

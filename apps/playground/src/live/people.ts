@@ -7,10 +7,9 @@ import {
   type ResolvedScenario,
   Speaker,
 } from '@lockstep/sim'
-import { faultReport, operatorId } from '@lockstep/sim/internal'
+import { faultReport, operatorId, vocabularyOf } from '@lockstep/sim/internal'
 import type { ActionCard } from '../session/live-protocol.ts'
 import type { RunVocabulary } from '../session/protocol.ts'
-import { vocabularyOf } from '../session/vocabulary.ts'
 import type { LiveFeed } from './feed.ts'
 import type { ActionLog } from './saved/action-log.ts'
 

@@ -1,8 +1,8 @@
 /** Answers a page's questions about one row of a live run. Both functions throw a `Refusal` if it is too old. */
 import { refusal } from '@lockstep/process/internal'
 import type { Lab } from '@lockstep/sim'
+import { describeStep } from '@lockstep/sim/internal'
 import type { FromSession } from '../session/protocol.ts'
-import { describeStep } from '../session/vocabulary.ts'
 import { type LiveFeed, noteOf } from './feed.ts'
 
 interface RowRequest {

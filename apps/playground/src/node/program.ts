@@ -1,16 +1,7 @@
-import { existsSync } from 'node:fs'
-import { fileURLToPath, pathToFileURL } from 'node:url'
 import type { NodeProgram } from '@lockstep/cluster'
+import { programAt } from '@lockstep/grader/internal/modules'
 
-/** Whether this code runs from a checkout's sources rather than from compiled output. */
-export const isSource: boolean = import.meta.url.endsWith('.ts')
-
-/** Resolves a source file to the script and Node arguments for a worker or child process. */
-export function programAt(source: URL): { readonly file: string; readonly nodeArgs: string[] } {
-  const file = fileURLToPath(source)
-  if (isSource) return { file, nodeArgs: ['--conditions=@lockstep/source'] }
-  return { file: file.replace(/\.ts$/, '.js'), nodeArgs: [] }
-}
+export { importFile, isSource, programAt } from '@lockstep/grader/internal/modules'
 
 /** The program that runs live nodes, by the name or the file of their lab. */
 export function nodeProgram(lab: string): NodeProgram {
@@ -18,18 +9,4 @@ export function nodeProgram(lab: string): NodeProgram {
   // The znode tree's heap is small, so less frequent GC costs little memory.
   if (lab === 'zk') nodeArgs.push('--heap-growing-percent=60')
   return { file, nodeArgs, args: [lab] }
-}
-
-/**
- * Runs a user's module in TypeScript or JavaScript, and returns its exports.
- *
- * @internal
- */
-export async function importFile(file: string): Promise<unknown> {
-  if (!existsSync(file)) throw new Error('There is no such file.')
-  const { href } = pathToFileURL(file)
-  if (isSource) return import(href)
-  // Node 20 cannot run TypeScript, and `npm init` creates a project in which Node rejects `import`.
-  const { createJiti } = await import('jiti')
-  return createJiti(href, { fsCache: false, interopDefault: false }).import(href)
 }

@@ -1,35 +1,33 @@
-// Over 450 lines: the messages and the cards that they carry refer to each other.
-import type { Fact, Fault, Milliseconds, NodeId, TraceKind, Verdict } from '@lockstep/process'
+import type { Fact, Fault, Milliseconds, NodeId, Verdict } from '@lockstep/process'
 import type { TracedRun } from '@lockstep/patterns/lab'
 import type { JavaRecording } from '../traced/recording.ts'
 import type {
   AreaWords,
-  BoardRow,
   Flaw,
   FollowerLog,
-  Glyph,
-  Label,
   Legend,
   LogRow,
-  Portrait,
-  RequestSpan,
   Scenario,
-  Sentences,
   Staging,
   Step,
-  Summary,
 } from '@lockstep/sim'
+import type {
+  OperationCard,
+  Rows,
+  RunVocabulary,
+  ShownSummary,
+  SummaryChange,
+} from '@lockstep/sim/internal'
 import type { Hit } from '../search/lesson-search.ts'
 import type { DesignRequest, DesignResponse } from './design-protocol.ts'
 import type { Editing, ExperimentRequest, ExperimentResponse } from './experiment-protocol.ts'
-import type { OperationCard } from './history-cards.ts'
 import type { AdjustmentsMessage } from './live-plan-protocol.ts'
 import type { LiveMessage, LiveRequest, Right } from './live-protocol.ts'
 import type { HistoryText, LiveStanding, LiveVerdictRequest } from './live-verdict-protocol.ts'
 import type { ArchivePart, ReplayMissed, ReplayRequest } from './saved-run-protocol.ts'
 import type { Harm, RuleVerdict, SystemOutline } from './system.ts'
 
-export type { OperationCard }
+export type { OperationCard, Rows, RunVocabulary, ShownSummary, SummaryChange }
 
 /**
  * The messages between the page and its session.
@@ -311,12 +309,6 @@ export interface LocalizedMessage {
 /** The maximum number of scenarios per sweep. */
 export const sweepScenariosMax = 64
 
-/** The participants' display names, and the message templates for a run's facts. */
-export interface RunVocabulary {
-  readonly names: readonly (readonly [id: NodeId, name: Label])[]
-  readonly sentences: Readonly<Record<Language, Sentences>>
-}
-
 /** A membership change of a live cluster. A new node joins as a learner, then becomes a voter. */
 export interface MemberChange {
   readonly do: 'add' | 'remove'
@@ -401,50 +393,6 @@ export interface TracedCard extends Card {
 }
 
 export type ExperimentCard = SimulatedCard | TracedCard
-
-/**
- * Rows of a trace as columns. All arrays have the same length, and row `from + i` is at position
- * `i`.
- */
-export interface Rows {
-  readonly from: number
-  /** Microseconds since the run began. */
-  readonly at: readonly number[]
-  readonly step: readonly number[]
-  readonly kind: readonly TraceKind[]
-  /** Index into `ids`, or -1. */
-  readonly node: readonly number[]
-  readonly peer: readonly number[]
-  readonly cause: readonly number[]
-  /** Index into `names`. */
-  readonly name: readonly number[]
-  readonly value: readonly number[]
-  readonly ids: readonly NodeId[]
-  readonly names: readonly string[]
-  /** The glyphs of `send` and `duplicate` rows. */
-  readonly glyphs: readonly (readonly [row: number, glyph: Glyph])[]
-  /** Sentences for the event list, each with its fact if the lab reports facts. */
-  readonly sentences: readonly (readonly [row: number, sentence: string, fact?: Fact])[]
-  /** The parts of requests that begin, go on or end with these rows. */
-  readonly requestSpans?: readonly (RequestSpan & { readonly row: number })[]
-}
-
-export interface SummaryChange {
-  readonly row: number
-  readonly node: NodeId
-  readonly summary: ShownSummary
-  /** The log delta: the rows before `from` stay, and `rows` follow them. */
-  readonly log?: { readonly from: number; readonly rows: readonly LogRow[] }
-  /** Its rows of cells, if they changed. */
-  readonly board?: readonly BoardRow[]
-  /** Its drawable state, if it changed. */
-  readonly portrait?: Portrait
-}
-
-/** A summary with its note written out. */
-export interface ShownSummary extends Summary {
-  readonly note: string
-}
 
 export interface NodeView {
   readonly id: NodeId

@@ -12,18 +12,26 @@ import {
   type Trace,
   type Turn,
 } from '@lockstep/sim'
-import { absentNames, membershipOf } from '@lockstep/sim/internal'
+import {
+  absentNames,
+  describeStep,
+  FaultEvents,
+  historyCards,
+  isSameRow,
+  membershipOf,
+  operatorsOf,
+  RowsBuilder,
+  rowsPerChunk,
+  stepAround,
+  type StepDescription,
+  SummaryTracker,
+  vocabularyOf,
+} from '@lockstep/sim/internal'
 import type { Editing } from './experiment-protocol.ts'
-import { FaultEvents } from './fault-events.ts'
-import { historyCards } from './history-cards.ts'
 import type { FromSession, LocalizedMessage } from './protocol.ts'
-import { isSameRow, RowsBuilder } from './rows.ts'
 import { harmOf, systemOf, withNamedRules } from './system.ts'
-import { operatorsOf, vocabularyOf, type StepDescription, describeStep } from './vocabulary.ts'
-import { SummaryTracker } from './summary-tracker.ts'
 import { errorResponse, localizedMessage } from './localized-message.ts'
 
-const rowsPerChunk = 8_192
 const stepsPerTurn = 1_000
 /** The page slows down if it holds more rows than this. */
 export const rowsMax = 1_000_000
@@ -123,24 +131,7 @@ export class Simulation {
   /** One sentence about the step of a row; `undefined` if there is no such row. */
   describeStepAt(row: number): StepDescription | undefined {
     const { trace } = this.#execution
-    if (row >= trace.length) return undefined
-    const { step, at } = trace.event(row)
-    const isOfStep = (other: number): boolean => {
-      if (other < 0 || other >= trace.length) return false
-      const event = trace.event(other)
-      return event.step === step && event.at === at
-    }
-    let first = row
-    while (isOfStep(first - 1)) first--
-    const events: TraceEvent[] = []
-    for (let next = first; isOfStep(next); next++) events.push(this.#withPayload(trace.event(next)))
-    return describeStep(this.#options.lab, events)
-  }
-
-  /** Adds a delivery's payload, which the trace stores with the send event. */
-  #withPayload(event: TraceEvent): TraceEvent {
-    if (event.kind !== 'deliver' || event.cause < 0) return event
-    return { ...event, data: this.#execution.trace.event(event.cause).data }
+    return row < trace.length ? describeStep(this.#options.lab, stepAround(trace, row)) : undefined
   }
 
   /** Runs to the end, or until it is cancelled. */

@@ -7,7 +7,7 @@ import {
   type ResolvedScenario,
   type Run,
 } from '@lockstep/sim'
-import type { OperationCard } from './history-cards.ts'
+import type { OperationCard } from '@lockstep/sim/internal'
 
 /** What the picture of a composed lab's architecture needs to know of a run. */
 export interface SystemOutline {

@@ -1,4 +1,4 @@
-import type { Report } from '../challenges/grading/report.ts'
+import type { Report } from '@lockstep/grader/internal'
 import { numbersIn } from './numbers.ts'
 
 const { count, counted } = numbersIn('en')

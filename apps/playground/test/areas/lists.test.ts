@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
+import { cards } from '@lockstep/grader/internal/cards'
 import { expect, test } from 'vitest'
 import { labs } from '../../src/areas.ts'
-import { cards } from '../../src/challenges/cards.ts'
 import { lazyLabs } from '../../src/node/lazy-labs.ts'
 import { aliasOf, command, gatewayNames, lists, sourceUrl } from './lists.ts'
 
@@ -20,6 +20,11 @@ test('a folder may have a name that is no identifier', () => {
 test('no two challenges share an id', () => {
   const ids = cards.map(({ id }) => id)
   expect(ids).toEqual([...new Set(ids)])
+})
+
+test('the challenges link to lessons that exist', () => {
+  const ids = labs.flatMap(({ experiments }) => experiments.map(({ id }) => id))
+  expect(ids).toEqual(expect.arrayContaining(cards.flatMap(({ lessons = [] }) => lessons)))
 })
 
 test('every gateway belongs to a lab', () => {

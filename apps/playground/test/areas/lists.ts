@@ -1,5 +1,5 @@
 /**
- * Generates the lists that follow from `areas.ts`, `challenges/areas/` and `node/gateways/`. They are separate
+ * Generates the lists that follow from `areas.ts`, the grader's `areas/` and `node/gateways/`. They are separate
  * modules, because a node must load only its own lab, and the page must load the cards without any lab.
  */
 import { existsSync, readdirSync } from 'node:fs'
@@ -7,11 +7,13 @@ import { labs } from '../../src/areas.ts'
 import { lazyImportOf } from '../../src/page/split/lazy-import.ts'
 
 export const sourceUrl = new URL('../../src/', import.meta.url)
+const graderPath = '../../grader/src'
+const areasUrl = new URL(`${graderPath}/areas/`, sourceUrl)
 export const command = 'npm run areas -w apps/playground'
 
 function foldersWith(file: string): readonly string[] {
-  return readdirSync(new URL('challenges/areas', sourceUrl))
-    .filter((name) => existsSync(new URL(`challenges/areas/${name}/${file}`, sourceUrl)))
+  return readdirSync(areasUrl)
+    .filter((name) => existsSync(new URL(`${name}/${file}`, areasUrl)))
     .sort()
 }
 
@@ -22,7 +24,7 @@ export const gatewayNames = readdirSync(new URL('node/gateways', sourceUrl))
 const [withCards, withExams] = [foldersWith('cards.ts'), foldersWith('exams.ts')]
 for (const name of [...withCards, ...withExams]) {
   if (!withCards.includes(name) || !withExams.includes(name))
-    throw new Error(`challenges/areas/${name} needs both cards.ts and exams.ts.`)
+    throw new Error(`apps/grader/src/areas/${name} needs both cards.ts and exams.ts.`)
 }
 
 /** The identifier under which a list imports a folder's module. */
@@ -30,7 +32,7 @@ export const aliasOf = (name: string): string => `${name.replaceAll(/\W|^(?=\d)/
 
 const challengeAreas = await Promise.all(
   withCards.map(async (name) => {
-    const { difficulty } = await import(`../../src/challenges/areas/${name}/cards.ts`)
+    const { difficulty } = await import(`../../../grader/src/areas/${name}/cards.ts`)
     if (typeof difficulty !== 'number')
       throw new Error(`${name}/cards.ts must export a difficulty.`)
     return { name, difficulty, alias: aliasOf(name) }
@@ -53,7 +55,7 @@ const gatewayLoaders = gatewayNames.map((name) =>
   loader(name, `(await import('./gateways/${name}.ts')).gateway`),
 )
 
-/** The contents of each list, by its path in `src`. */
+/** The contents of each list, by its path from `src`. */
 export const lists: Readonly<Record<string, string>> = {
   'node/lazy-labs.ts': `${header}
 import type { Lab } from '@lockstep/sim'
@@ -71,7 +73,7 @@ export const gateways: ReadonlyMap<string, LoadGateway> = new Map<string, LoadGa
 ${gatewayLoaders.join('\n')}
 ])
 `,
-  'challenges/cards.ts': `${header}
+  [`${graderPath}/cards.ts`]: `${header}
 ${importsOf('cards.ts')}
 import type { ChallengeCard } from './card.ts'
 
@@ -80,7 +82,7 @@ export const cards: readonly ChallengeCard[] = [
 ${spreadsOf('cards')}
 ]
 `,
-  'challenges/catalogue.ts': `${header}
+  [`${graderPath}/catalogue.ts`]: `${header}
 ${importsOf('exams.ts')}
 import type { Challenge } from './challenge.ts'
 

@@ -1,10 +1,9 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { savedRunText, savedTest } from '@lockstep/grader'
 import { testProgram } from '@lockstep/maelstrom'
 import { temporaryDirectory } from '@lockstep/servers'
 import { expect, onTestFinished, test } from 'vitest'
-import { savedRunText } from '../../src/challenges/saved/saved-run.ts'
-import { savedTest } from '../../src/challenges/saved/saved-test.ts'
 import { builtPage, startServer } from '../../src/server/server.ts'
 import { findChromium, Playground } from './browser.ts'
 

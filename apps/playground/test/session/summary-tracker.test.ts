@@ -1,9 +1,8 @@
 import { type LogRow, run, type Views } from '@lockstep/sim'
+import { sharedCopy, SummaryTracker, withLogChange } from '@lockstep/sim/internal'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { labNamed } from '../../src/areas.ts'
-import { sharedCopy } from '../../src/session/shared-copy.ts'
-import { SummaryTracker, withLogChange } from '../../src/session/summary-tracker.ts'
 
 /** Few values and names, so that two draws often have equal parts. */
 const { data } = fc.letrec((tie) => ({

@@ -1,5 +1,6 @@
 import { judgeLinearizable, register } from '@lockstep/check'
 import { defineLab, type Phrases, writeOut } from '@lockstep/sim'
+import { vocabularyOf } from '@lockstep/sim/internal'
 import { afterEach, expect, test } from 'vitest'
 import { labs, ways } from '../../src/areas.ts'
 import { Run } from '../../src/page/run/run.ts'
@@ -12,7 +13,6 @@ import {
   switchLanguage,
 } from '../../src/page/texts.ts'
 import { libraryOf, wordsOf } from '../../src/session/library.ts'
-import { vocabularyOf } from '../../src/session/vocabulary.ts'
 
 /** Shows a user's lab in Chinese, beside our labs. */
 async function show(phrases?: Phrases): Promise<Run> {

@@ -19,7 +19,7 @@
  * if steps depend on each other, if the result needs validation, or if several objects share the
  * first steps.
  *
- * Lockstep has the idea in `apps/playground/src/session/rows.ts`: it collects the rows of a frame
+ * Lockstep has the idea in `packages/sim/src/record/rows.ts`: it collects the rows of a frame
  * one by one and takes them out as a whole.
  */
 

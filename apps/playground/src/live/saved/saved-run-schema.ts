@@ -1,7 +1,7 @@
+import { between, recordSchemas } from '@lockstep/grader/internal/record-schema'
 import { pictureKinds } from '@lockstep/sim'
 import * as v from 'valibot'
 import type { LiveStanding } from '../../session/live-verdict-protocol.ts'
-import { between, recordSchemas } from '../../session/record-schema.ts'
 import { faultSchema } from '../../session/requests.ts'
 import type { SavedRun } from './saved-run.ts'
 

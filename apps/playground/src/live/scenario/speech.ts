@@ -1,8 +1,8 @@
 import type { Fact } from '@lockstep/process'
 import { type Lab, type ResolvedScenario, Speaker } from '@lockstep/sim'
+import { vocabularyOf } from '@lockstep/sim/internal'
 import type { Bilingual } from '../../session/live-plan-protocol.ts'
 import type { RunVocabulary } from '../../session/protocol.ts'
-import { vocabularyOf } from '../../session/vocabulary.ts'
 
 const own = {
   en: {

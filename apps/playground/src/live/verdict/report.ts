@@ -1,8 +1,7 @@
 /** What the pages are told about the checks of a live run. */
 import type { History } from '@lockstep/process'
 import type { Lab, ResolvedScenario } from '@lockstep/sim'
-import { noInvariants } from '@lockstep/sim/internal'
-import { historyCards } from '../../session/history-cards.ts'
+import { historyCards, noInvariants } from '@lockstep/sim/internal'
 import type { LiveStanding } from '../../session/live-verdict-protocol.ts'
 import type { RuleVerdict } from '../../session/system.ts'
 

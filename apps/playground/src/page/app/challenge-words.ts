@@ -1,4 +1,4 @@
-import type { ChallengeCard, ChallengeWords } from '../../challenges/card.ts'
+import type { ChallengeCard, ChallengeWords } from '@lockstep/grader/internal'
 import { language } from '../texts.ts'
 
 /** A challenge's text in the current language. */

@@ -1,5 +1,5 @@
+import type { StepDescription } from '@lockstep/sim/internal'
 import { type Accessor, createEffect, createSignal, onCleanup } from 'solid-js'
-import type { StepDescription } from '../../session/vocabulary.ts'
 import { speakerOf } from '../translate-run.ts'
 import { translate } from '../texts.ts'
 import type { Model } from './model.ts'

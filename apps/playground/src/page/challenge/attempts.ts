@@ -1,5 +1,5 @@
+import type { Progress } from '@lockstep/grader/internal'
 import { type Accessor, createSignal, onCleanup } from 'solid-js'
-import type { Progress } from '../../challenges/grading/report.ts'
 import { type GradingResult, Sandbox } from './sandbox/sandbox.ts'
 
 /** The outcome of one attempt, with the code that was graded. */

@@ -1,6 +1,6 @@
+import type { ChallengeCard } from '@lockstep/grader/internal'
+import { cards } from '@lockstep/grader/internal/cards'
 import { createEffect, createMemo, For, type JSX, Show } from 'solid-js'
-import type { ChallengeCard } from '../../challenges/card.ts'
-import { cards } from '../../challenges/cards.ts'
 import { useApp } from '../app/context.ts'
 import { Notices } from '../parts/notices.tsx'
 import { Link } from '../parts/link.tsx'

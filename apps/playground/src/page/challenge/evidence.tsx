@@ -1,6 +1,5 @@
+import { type SavedRun, sayNote } from '@lockstep/grader/internal'
 import { createMemo, For, type JSX, Show } from 'solid-js'
-import type { SavedRun } from '../../challenges/saved/saved-run.ts'
-import { sayNote } from '../../challenges/sentences.ts'
 import { useApp } from '../app/context.ts'
 import { countUpTo } from '../run/changes.ts'
 import { translateFact } from '../translate-run.ts'

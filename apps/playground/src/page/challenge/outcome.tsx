@@ -1,8 +1,12 @@
+import {
+  type ChallengeCard,
+  noteSentences,
+  type Progress,
+  type Report,
+  sayNote,
+} from '@lockstep/grader/internal'
 import { Speaker } from '@lockstep/sim'
 import { For, Index, type JSX, Show } from 'solid-js'
-import type { ChallengeCard } from '../../challenges/card.ts'
-import type { Progress, Report } from '../../challenges/grading/report.ts'
-import { noteSentences, sayNote } from '../../challenges/sentences.ts'
 import { challengeTexts } from '../app/challenge-texts.ts'
 import { language, translate } from '../texts.ts'
 import type { Attempt } from './attempts.ts'

@@ -1,5 +1,5 @@
+import type { Recording } from '@lockstep/grader/internal'
 import type { Scenario } from '@lockstep/sim'
-import type { Recording } from '../../challenges/grading/recording.ts'
 import { type FromSession, protocolVersion, type ToSession } from '../../session/protocol.ts'
 import type { Connect } from '../session/transport.ts'
 import { challengeTexts } from '../app/challenge-texts.ts'

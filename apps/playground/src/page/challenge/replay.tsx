@@ -1,7 +1,6 @@
+import type { Recording, Report } from '@lockstep/grader/internal'
 import type { PictureKind } from '@lockstep/sim'
 import { createEffect, createMemo, type JSX, on, onCleanup, Show } from 'solid-js'
-import type { Recording } from '../../challenges/grading/recording.ts'
-import type { Report } from '../../challenges/grading/report.ts'
 import type { SimulatedCard } from '../../session/protocol.ts'
 import { playCommands } from '../app/commands.ts'
 import { type App, AppContext, useApp } from '../app/context.ts'

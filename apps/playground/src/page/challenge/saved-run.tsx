@@ -1,6 +1,6 @@
+import { readSavedRun, type SavedRun, savedRunLengthMax } from '@lockstep/grader/internal'
 import type { PictureKind } from '@lockstep/sim'
 import { createEffect, createSignal, ErrorBoundary, type JSX, onMount, Show } from 'solid-js'
-import { readSavedRun, type SavedRun, savedRunLengthMax } from '../../challenges/saved/saved-run.ts'
 import { useApp } from '../app/context.ts'
 import { readFile } from '../app/read-file.ts'
 import { Notices } from '../parts/notices.tsx'

@@ -1,6 +1,6 @@
+import { type ChallengeCard, codeLengthMax, starterOf } from '@lockstep/grader/internal'
 import { decodeLink } from '@lockstep/sim'
 import { type Accessor, createEffect, createMemo, createSignal } from 'solid-js'
-import { type ChallengeCard, codeLengthMax, starterOf } from '../../challenges/card.ts'
 import { useApp } from '../app/context.ts'
 import { challengeTexts } from '../app/challenge-texts.ts'
 import { language } from '../texts.ts'

@@ -1,5 +1,5 @@
+import type { Recording } from '@lockstep/grader/internal'
 import { finalReaderId } from '@lockstep/sim'
-import type { Recording } from '../../challenges/grading/recording.ts'
 
 /** Lanes are readable up to this length. */
 const windowMsMax = 1_700

@@ -1,6 +1,5 @@
+import { sayNote, timelineOf } from '@lockstep/grader/internal'
 import { createMemo, type JSX, Show } from 'solid-js'
-import { sayNote } from '../../challenges/sentences.ts'
-import { timelineOf } from '../../challenges/timeline.ts'
 import { challengeTexts } from '../app/challenge-texts.ts'
 import { language } from '../texts.ts'
 

@@ -1,6 +1,5 @@
+import { type ChallengeCard, sayNote, starterOf } from '@lockstep/grader/internal'
 import { createMemo, ErrorBoundary, type JSX, onCleanup, Show } from 'solid-js'
-import { type ChallengeCard, starterOf } from '../../challenges/card.ts'
-import { sayNote } from '../../challenges/sentences.ts'
 import { useApp } from '../app/context.ts'
 import { saveFile } from '../browser-storage/save-file.ts'
 import { challengeTexts } from '../app/challenge-texts.ts'

@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/process'
 import type { BoardRow, LogRow, PictureKind, Portrait, Scenario } from '@lockstep/sim'
+import { withLogChange } from '@lockstep/sim/internal'
 import type {
   OperationCard,
   Rows,
@@ -8,7 +9,6 @@ import type {
   SummaryChange,
 } from '../../session/protocol.ts'
 import type { Editing } from '../../session/experiment-protocol.ts'
-import { withLogChange } from '../../session/summary-tracker.ts'
 import type { SystemOutline } from '../../session/system.ts'
 import { Changes, ChangesByKey } from './changes.ts'
 import { ClientOperations } from './client-operations.ts'

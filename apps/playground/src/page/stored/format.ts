@@ -1,9 +1,9 @@
 /** The format of lessons prerecorded at build time, which the page can show without a session. */
 import type { NodeId } from '@lockstep/process'
 import type { AreaWords } from '@lockstep/sim'
+import type { StepDescription } from '@lockstep/sim/internal'
 import type { Catalogue } from '../../session/library.ts'
 import type { FromSession, Language, Rows } from '../../session/protocol.ts'
-import type { StepDescription } from '../../session/vocabulary.ts'
 
 /** A guide step's position in the default run. */
 interface StoredPosition {

@@ -1,8 +1,6 @@
 /** The sandbox's worker. It receives a port, and grades the submission sent on it. */
-import { Program } from '../../../challenges/answer/program.ts'
-import { challenges } from '../../../challenges/catalogue.ts'
-import { grade } from '../../../challenges/grading/grade.ts'
-import type { GraderMessage } from '../../../challenges/grading/report-schema.ts'
+import type { GraderMessage } from '@lockstep/grader/internal'
+import { challenges, grade, Program } from '@lockstep/grader/internal/grading'
 import type { Submission } from './sandbox.ts'
 
 async function serve(port: MessagePort, { id, code, firstSeed }: Submission): Promise<void> {

@@ -1,7 +1,11 @@
+import {
+  type GraderMessage,
+  noResultReport,
+  type Progress,
+  readGraderMessage,
+  Watchdog,
+} from '@lockstep/grader/internal'
 import graderPath from 'virtual:grader'
-import { type Progress, noResultReport } from '../../../challenges/grading/report.ts'
-import { type GraderMessage, readGraderMessage } from '../../../challenges/grading/report-schema.ts'
-import { Watchdog } from '../../../challenges/grading/watchdog.ts'
 
 /** A grading request. */
 export interface Submission {

@@ -23,8 +23,8 @@ export const creational: Translations = [
     '对象字面量同样写出字段名，类型也会检查。只有步骤互相依赖、结果需要验证，或者几个对象的前几步相同时，才用建造者。',
   ],
   [
-    'Lockstep has the idea in `apps/playground/src/session/rows.ts`: it collects the rows of a frame one by one and takes them out as a whole.',
-    'Lockstep 在 `apps/playground/src/session/rows.ts` 中用了这个思想：它逐行收集一帧的内容，再整体取出。',
+    'Lockstep has the idea in `packages/sim/src/record/rows.ts`: it collects the rows of a frame one by one and takes them out as a whole.',
+    'Lockstep 在 `packages/sim/src/record/rows.ts` 中用了这个思想：它逐行收集一帧的内容，再整体取出。',
   ],
   [
     'Factory method: a base class contains the algorithm, and a subclass creates the object for it.',

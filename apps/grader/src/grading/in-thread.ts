@@ -1,0 +1,65 @@
+import { Worker } from 'node:worker_threads'
+import { programAt } from '../modules.ts'
+import type { RelayEnd } from '../stepped/relay.ts'
+import { type Report, noResultReport } from './report.ts'
+import { Watchdog } from './watchdog.ts'
+
+/** A submission to grade. */
+export interface GradingRequest {
+  /** The id of the challenge. */
+  readonly id: string
+  readonly code: string
+  readonly firstSeed: number
+  /** The file of a teacher's challenges. */
+  readonly from?: string | undefined
+}
+
+/** The worker's input. `answer` is source code, or a relay to an external program. */
+export interface ThreadData extends Omit<GradingRequest, 'code'> {
+  readonly answer: string | RelayEnd
+}
+
+const heapMegabytesMax = 512
+
+function cpuSeconds(): number {
+  const { user, system } = process.cpuUsage()
+  return (user + system) / 1e6
+}
+
+/**
+ * Grades a submission in a worker thread, which is terminated if it hangs or runs out of memory. The thread
+ * is not a sandbox: the code has this process's privileges.
+ */
+export async function gradeInThread({ code, ...rest }: GradingRequest): Promise<Report> {
+  return inThread({ ...rest, answer: code })
+}
+
+/** Runs the grading worker. If `failed` rejects, terminates the worker and rejects too. */
+export async function inThread(request: ThreadData, failed?: Promise<never>): Promise<Report> {
+  const { file, nodeArgs } = programAt(new URL('./thread.ts', import.meta.url))
+  const worker = new Worker(file, {
+    workerData: request,
+    transferList: typeof request.answer === 'string' ? [] : [request.answer.port],
+    execArgv: nodeArgs,
+    resourceLimits: { maxOldGenerationSizeMb: heapMegabytesMax },
+  })
+  let watchdog: Watchdog | undefined
+  try {
+    return await new Promise<Report>((resolve, reject) => {
+      failed?.catch(reject)
+      const giveUp = (why: 'silent' | 'too-slow'): void =>
+        resolve(noResultReport(why, request.firstSeed))
+      // The first message signals that the labs have loaded. No submitted code runs before it.
+      worker.on('message', (report: Report | undefined) => {
+        if (report !== undefined) resolve(report)
+        watchdog ??= new Watchdog(giveUp, cpuSeconds)
+        watchdog.feed()
+      })
+      worker.on('error', (error) => (watchdog === undefined ? reject(error) : giveUp('silent')))
+      worker.on('exit', () => giveUp('silent'))
+    })
+  } finally {
+    watchdog?.stop()
+    await worker.terminate()
+  }
+}

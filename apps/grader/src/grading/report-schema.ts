@@ -1,0 +1,93 @@
+/** Schemas for reports from the sandbox or a file. They are untrusted, so every field and size is validated. */
+import * as v from 'valibot'
+import { between, recordSchemas, rowsMax } from './record-schema.ts'
+import type { Recording } from './recording.ts'
+import { type Progress, type Report, results, stages } from './report.ts'
+
+const lengthMax = 32 << 20
+
+const record = recordSchemas(1)
+const { listOf, text, name, count, index, time, speech, verdict, operation, change, rows } = record
+export const { factSchema } = record
+const optional = v.exactOptional
+const number = v.number()
+const flag = optional(v.boolean())
+
+export const recordingSchema = v.pipe(
+  v.object({
+    lab: name,
+    epoch: name,
+    seed: number,
+    nodes: listOf(name, 104),
+    clients: listOf(name, 520),
+    speech,
+    rows: listOf(rows, 100),
+    changes: listOf(change, rowsMax),
+    operations: listOf(operation, 100_000),
+    verdicts: listOf(verdict, 64),
+    steps: count,
+    told: listOf(
+      v.tuple([index, v.object({ text, facts: optional(listOf(factSchema, 20)) })]),
+      rowsMax,
+    ),
+    cast: optional(listOf(name, 64)),
+    windowMs: optional(v.tuple([time, time])),
+  }),
+  v.check(({ rows: chunks }) =>
+    chunks.every(
+      ({ from }, at) => from === (chunks[at - 1]?.from ?? 0) + (chunks[at - 1]?.at.length ?? 0),
+    ),
+  ),
+)
+
+export const reportSchema = v.object({
+  result: v.picklist(results),
+  tried: v.object({
+    scenarios: count,
+    inputs: count,
+    generated: optional(count),
+    states: optional(count),
+    seeds: count,
+    firstSeed: number,
+  }),
+  goal: optional(name),
+  note: optional(v.object({ fact: factSchema, line: optional(count), step: optional(count) })),
+  why: optional(v.object({ en: text, zh: optional(text) })),
+  verdict: optional(verdict),
+  isFoundBySearch: flag,
+  isGenerated: flag,
+  found: optional(v.object({ seed: number, steps: count })),
+  recording: optional(v.unknown()),
+  output: listOf(text, 200),
+})
+
+const message = v.union([
+  v.object({
+    progress: v.object({ stage: v.picklist(stages), done: count, of: between(0, 10_000) }),
+  }),
+  v.object({
+    report: reportSchema,
+  }),
+])
+
+/** A message from the grader. `isPictureLost` means that its recording was malformed. */
+export type GraderMessage =
+  | { readonly progress: Progress }
+  | { readonly report: Report; readonly isPictureLost?: boolean }
+
+/** Parses and validates a JSON message. Returns `undefined` if it is invalid. */
+export function readGraderMessage(data: unknown): GraderMessage | undefined {
+  if (typeof data !== 'string' || data.length > lengthMax) return undefined
+  try {
+    const read = v.parse(message, JSON.parse(data), { abortEarly: true })
+    if ('progress' in read) return read
+    const { recording: given, ...report } = read.report
+    const parsedRecording = v.safeParse(recordingSchema, given, { abortEarly: true })
+    return parsedRecording.success
+      ? { report: { ...report, recording: parsedRecording.output as Recording } }
+      : { report, isPictureLost: given !== undefined }
+  } catch {
+    // Invalid JSON, a schema violation, or a stack overflow.
+    return undefined
+  }
+}
