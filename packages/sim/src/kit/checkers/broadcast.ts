@@ -110,9 +110,10 @@ export const causalOrder: Judge<BroadcastOperation, unknown> = {
     )
     for (const read of reads) {
       const { node } = read.op
-      for (const [at, value] of read.value.entries()) {
-        const earlier = read.value.slice(0, at)
-        const cause = [...(causes.get(value) ?? [])].find((one) => !earlier.includes(one))
+      const earlier = new Set<string>()
+      for (const value of read.value) {
+        const cause = [...(causes.get(value) ?? [])].find((one) => !earlier.has(one))
+        earlier.add(value)
         if (cause === undefined) continue
         const fact = { say: 'before-its-cause', node, value, cause }
         return verdicts.violated('causal order', fact, [read.id])
