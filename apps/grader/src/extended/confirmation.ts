@@ -13,7 +13,7 @@ import type { Executor } from './executor.ts'
 /** The further time to converge, for each operation. */
 const catchUpMs = 500
 /** The further time to reply. */
-const graceMs = 60_000
+export const graceMs = 60_000
 /** With more operations, a right answer that serves one at a time may never catch up with the retries. */
 const stalledOperationsMax = 30
 const reductionSteps = 200_000
@@ -43,7 +43,7 @@ async function despiteMoreTime(
   const { scenario, operations } = run
   const { work, healMs, quietMs, disk } = scenario
   if (result === 'unsafe') {
-    const { judges } = executor.challenge.labOf(executor.program)
+    const { judges } = executor.lab
     if (!judges.some(({ name, needsFinalReads }) => needsFinalReads && name === checkerOf(run)))
       return run
     const longerMs = Math.max(0, workEndMs(run) - healMs) + quietMs + catchUpMs * operations

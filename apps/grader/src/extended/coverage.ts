@@ -2,25 +2,33 @@ import { dropReasons, type TraceEvent } from '@lockstep/process'
 import type { Run } from '@lockstep/sim'
 import type { ExtendedCoverage } from '../grading/report.ts'
 
+const setUpSteps = 30
+/** With this many operations, a step takes about twice as long. */
+const doublingOperations = 100
+
 /** Counts what has happened, from the traces: a fault that met no message and no write does not count. */
 export class Coverage implements ExtendedCoverage {
   runs = 0
   steps = 0
+  /** The further work of the runs, in steps: their setup, and states that grow with each operation. */
+  overhead = 0
   readonly faults: Record<string, number> = {}
 
   add(kind: string, count = 1): void {
     if (count > 0) this.faults[kind] = (this.faults[kind] ?? 0) + count
   }
 
-  addRun({ trace, steps }: Run): void {
+  addRun({ trace, steps, operations }: Run): void {
     this.runs++
     this.steps += Math.max(1, steps)
+    this.overhead += setUpSteps + (steps * operations) / doublingOperations
     /** The faults in force that have not met a message or a write yet, by their kind and place. */
     const unmet = new Set<string>()
     let inFlight = 0
     let cutAt = -1
     let countedCutAt = -1
-    for (const event of trace.events()) {
+    for (let row = 0; row < trace.length; row++) {
+      const event = trace.event(row)
       const { kind, node, peer, value, at } = event
       if (kind === 'invoke' && inFlight++ > 0) this.add('overlaps')
       else if (kind === 'ok' || kind === 'fail' || kind === 'info') inFlight--

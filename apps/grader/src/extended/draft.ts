@@ -48,6 +48,16 @@ export class Draft {
     return Math.max(-1, ...this.script.work.script.map(([client]) => client)) + 1
   }
 
+  /** Another node, if there is one. */
+  other(node: NodeId): NodeId {
+    return (
+      this.choices.some(
+        this.nodes.filter((id) => id !== node),
+        1,
+      )[0] ?? node
+    )
+  }
+
   /** A few hops, or about as long as timeouts are. */
   duration(): Milliseconds {
     const { choices, hopMs } = this
@@ -63,7 +73,10 @@ export class Draft {
     const { choices } = this
     const own = this.numbers.filter((one) => one >= min && one <= max)
     if (own.length === 0 || choices.chance(0.4)) return choices.scaled(min, max)
-    return Math.min(max, choices.pick(own) * choices.pick([1, 1, 1, 2]) + choices.below(6) - 2)
+    return Math.min(
+      max,
+      choices.pick(own) * choices.pick([1, 1, 1, 2]) + choices.pick([-2, -1, 0, 1, 1, 2, 2, 5]),
+    )
   }
 
   /** Adds a request that reaches `node` at `atMs`, unless its client still waits for an earlier one. */
@@ -79,6 +92,12 @@ export class Draft {
       request,
       client % this.workload.clientsMax,
     )
+  }
+
+  /** As soon as the last request has its reply, its client asks `node`. The last type usually reads. */
+  observe(node: NodeId): void {
+    const [client, atMs = 0] = this.script.work.script.at(-1) ?? []
+    this.request(node, atMs + this.delayMs, this.workload.types.at(-1), client)
   }
 
   /** Nodes crash at `atMs`, and lose what they have written in the `unsyncedMs` before. */

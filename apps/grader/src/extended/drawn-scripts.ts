@@ -7,8 +7,6 @@ import type { Draft } from './draft.ts'
 
 type DrawFault = (draft: Draft, node: NodeId, atMs: Milliseconds, forMs: Milliseconds) => void
 
-const burstMax = 450
-
 /** An empty script with a drawn cluster, network and disk. These outlast the heal, so they are never very slow. */
 export function drawnCluster(workload: Workload, choices: Choices): Script {
   const { empty, sizes, allSizes, hasLosses, hasDuplicates } = workload
@@ -109,6 +107,53 @@ export function addScattered(draft: Draft, fromMs: Milliseconds): void {
   }
 }
 
+/** Clients repeat their requests at a steady rate, while each link has a delay of its own. */
+export function addLoad(draft: Draft, fromMs: Milliseconds): void {
+  const { choices, nodes, workload } = draft
+  const spanMs = choices.pick([300, 600, 900])
+  for (const node of nodes) {
+    for (const to of nodes.filter(() => choices.chance(0.5)))
+      draft.disturb(
+        node,
+        to,
+        0,
+        fromMs + spanMs,
+        choices.pick([1 + choices.below(190), draft.duration()]),
+      )
+  }
+  for (const node of choices.some(nodes, choices.pick([2, 3]))) {
+    const [type, isObserved] = [choices.pick(workload.types), choices.chance(0.5)]
+    const client = choices.chance(0.5) ? draft.clients : undefined
+    const gapMs = Math.ceil(spanMs / choices.scaled(2, 8))
+    for (let atMs = fromMs + choices.below(gapMs); atMs < fromMs + spanMs; atMs += gapMs) {
+      draft.request(node, atMs, type, client)
+      if (isObserved) draft.observe(draft.other(node))
+    }
+  }
+}
+
+/** Concurrent requests, while every link and every disk keeps changing between fast and very slow. */
+export function addRace(draft: Draft, fromMs: Milliseconds): void {
+  const { choices, nodes, hopMs } = draft
+  const spanMs = hopMs * choices.pick([8, 16, 32])
+  const [linkShare, diskShare] = [choices.pick([0.3, 0.5]), choices.pick([0, 0.3, 0.6])]
+  for (let count = 2 + choices.below(2 * draft.workload.types.length + 1); count > 0; count--)
+    draft.request(choices.pick(nodes), fromMs + choices.scaled(1, spanMs))
+  for (const node of nodes) {
+    for (const to of nodes) {
+      for (let atMs = fromMs; atMs < fromMs + spanMs; ) {
+        const [forMs, by] = [hopMs + choices.below(spanMs / 2), choices.scaled(hopMs, 2 * spanMs)]
+        if (node === to && choices.chance(diskShare)) draft.stall(node, atMs, by, forMs)
+        else if (choices.chance(linkShare))
+          draft.disturb(node, to, atMs, forMs, choices.pick([by, by, undefined]))
+        atMs += forMs + instantMs
+      }
+    }
+  }
+  for (let count = choices.pick([0, 0, 1, 2]); count > 0; count--)
+    draft.crash([choices.pick(nodes)], fromMs + choices.below(spanMs), 1)
+}
+
 /** Partitions that follow each other, with requests in each. Most end in the middle of an operation. */
 export function addPartitions(draft: Draft, fromMs: Milliseconds, count: number): void {
   const { choices, nodes, hopMs } = draft
@@ -129,13 +174,13 @@ export function addPartitions(draft: Draft, fromMs: Milliseconds, count: number)
 }
 
 /** Many operations, at once or one after another. Returns about how long they take. */
-export function addBurst(draft: Draft, fromMs: Milliseconds): Milliseconds {
+export function addBurst(draft: Draft, fromMs: Milliseconds, count: number): Milliseconds {
   const { choices, nodes, workload } = draft
-  const count = draft.size(5, Math.min(choices.pick([15, 70, burstMax]), 30 * workload.clientsMax))
-  const clients = Math.min(choices.pick([1, 3, count, count]), workload.clientsMax)
-  const busy = choices.some(nodes, choices.pick([1, 1, 2, nodes.length]))
+  const isSpike = choices.chance(0.35)
+  const clients = Math.min(isSpike ? count : choices.pick([1, 1, 3, count]), workload.clientsMax)
+  const busy = choices.some(nodes, isSpike ? 1 : choices.pick([1, 1, 2, nodes.length]))
   const operationMs = draft.hopMs * (nodes.length > 1 ? choices.pick([2, 6]) : 2)
-  const gapMs = choices.pick([0, 0, 1, draft.hopMs])
+  const gapMs = isSpike ? 0 : choices.pick([0, 1, draft.hopMs, 2 * draft.hopMs])
   const first = choices.chance(0.3) ? 0 : draft.clients
   for (let at = 0; at < count; at++) {
     const type = choices.chance(3 / count) ? undefined : workload.types[0]

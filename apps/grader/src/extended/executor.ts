@@ -12,18 +12,20 @@ const sizeLimits = /endless-|too-much-work|more than \d+ (parts|levels|messages)
 export class Executor {
   readonly challenge: Challenge
   readonly program: Program
+  readonly lab: Lab
   readonly coverage: Coverage = new Coverage()
   readonly #turn = platformTurn()
 
   constructor(challenge: Challenge, program: Program) {
     this.challenge = challenge
     this.program = program
+    this.lab = challenge.labOf(program)
   }
 
   /** A run whose trace has the data of its messages and writes. */
   async run(trial: Trial): Promise<Run> {
     this.program.reset()
-    const ended = await this.#run(this.challenge.labOf(this.program), trial, this.program)
+    const ended = await this.#run(this.lab, trial, this.program)
     this.coverage.addRun(ended)
     return ended
   }

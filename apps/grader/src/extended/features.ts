@@ -29,12 +29,24 @@ const leavesMax = 6
 /** The features of a run's steps up to its final reads, by their hashes. */
 export function featuresOf({ trace, clients }: Run): ReadonlyMap<number, Moment> {
   const reader = new FeatureReader(new Set(clients))
-  for (const event of trace.events()) {
+  for (let row = 0; row < trace.length; row++) {
+    const event = trace.event(row)
     if (event.kind === 'phase' && event.name === 'final') break
     const isDelivery = event.kind === 'deliver' && event.cause >= 0
     reader.read(event, isDelivery ? trace.event(event.cause).data : event.data)
   }
   return reader.finish()
+}
+
+/** When each type of message between servers first arrived, before the heal. */
+export function firstDeliveries({ trace, clients, scenario }: Run): readonly Moment[] {
+  const firsts = new Map<string, Moment>()
+  for (const { kind, name, node = '', peer = '', at } of trace.events()) {
+    if (at >= scenario.healMs * 1_000) break
+    if (kind === 'deliver' && !firsts.has(name) && !clients.includes(peer))
+      firsts.set(name, { node, atMs: at / 1_000 })
+  }
+  return [...firsts.values()]
 }
 
 class FeatureReader {

@@ -1,21 +1,26 @@
 /** Variations of a script around one moment of its run. Most leave the run up to that moment as it was. */
 import type { Milliseconds, TimedFault } from '@lockstep/process'
-import { instantMs, withFaults } from '../generation/edits.ts'
+import { instantMs, patient, withFaults } from '../generation/edits.ts'
 import type { Script } from '../generation/workload.ts'
 import type { Draft } from './draft.ts'
 import { addBurst, addPartitions, addScattered, faultsOf, onClients } from './drawn-scripts.ts'
 import type { Moment } from './features.ts'
 
-type Mutation = (draft: Draft, moment: Moment) => void
+export type Mutation = (draft: Draft, moment: Moment) => void
 
 const outageMsMax = 130_000
+const callMs = 200
+/** The default timeout of a `call`, and a short backoff. */
+const attemptMs = callMs + 50
 
 const request: Mutation = (draft, { node, atMs }) => {
   const { choices, nodes, hopMs } = draft
-  const offsetMs = choices.pick([0, 1, choices.below(6 * hopMs) - 4 * hopMs, draft.duration()])
+  const offsetMs = choices.pick([-1, 0, 1, choices.below(6 * hopMs) - 4 * hopMs, draft.duration()])
   const client = choices.chance(0.25) ? choices.below(draft.clients) : draft.clients
+  const [asked, isConcurrent] = [choices.pick([node, choices.pick(nodes)]), choices.chance(0.5)]
   for (let count = choices.pick([1, 1, 1, 2, 3]); count > 0; count--)
-    draft.request(choices.pick([node, choices.pick(nodes)]), atMs + offsetMs, undefined, client)
+    draft.request(asked, atMs + offsetMs, undefined, isConcurrent ? undefined : client)
+  if (choices.chance(0.3)) draft.observe(draft.other(asked))
 }
 
 const fault: Mutation = (draft, { node, atMs }) => {
@@ -31,10 +36,53 @@ const continuation: Mutation = (draft, { node, atMs }) => {
   const { choices, nodes } = draft
   const fromMs = atMs + instantMs + choices.pick([0, 0, draft.delayMs, 2 * draft.hopMs])
   draft.script = truncated(draft.script, fromMs)
-  draft.crash(choices.pick([[], [], [node], [choices.pick(nodes)], nodes]), fromMs, 1)
+  draft.crash(
+    choices.pick([[], [], [node], [choices.pick(nodes)], nodes]),
+    fromMs,
+    1,
+    choices.pick([0, 0, draft.duration()]),
+  )
   if (choices.chance(0.3)) onClients(draft, node, fromMs, 900)
   if (choices.chance(0.25)) addScattered(draft, fromMs)
   else addPartitions(draft, fromMs, choices.pick([1, 1, 2, 3]))
+}
+
+/** Another node asks this one just before the moment, and hears of it late. Meanwhile a newer operation completes. */
+const overtaking: Mutation = (draft, { node, atMs }) => {
+  const { choices, script, workload, delayMs, hopMs } = draft
+  const asking = draft.other(node)
+  const askedMs = Math.max(
+    0,
+    atMs - delayMs - choices.pick([1, 1, 2 * hopMs, choices.scaled(1, 60)]),
+  )
+  const keptMs = choices.pick([askedMs - 400, askedMs])
+  draft.script = { ...script, work: truncated(script, keptMs).work }
+  draft.request(asking, askedMs)
+  const timeoutMs = choices.pick([callMs, callMs, draft.size(50, 1_000)])
+  const by = Math.max(1, timeoutMs - 2 * hopMs - choices.scaled(1, 60))
+  for (const from of draft.servers) {
+    if (workload.services.includes(from)) draft.disturb(from, asking, askedMs, 1_000)
+    else draft.disturb(from, asking, askedMs, choices.pick([3 * hopMs, by]), by)
+  }
+  draft.request(node, atMs + choices.pick([1, hopMs]), workload.types[0])
+  draft.observe(asking)
+}
+
+/** A node forgets its latest requests, of which others may have heard. New ones overtake their retries. */
+const amnesia: Mutation = (draft, { node, atMs }) => {
+  const { choices, workload, hopMs, delayMs } = draft
+  const unsyncedMs = choices.pick([2, 4 * hopMs, 350])
+  const crashMs = atMs + instantMs
+  draft.script = truncated(draft.script, crashMs)
+  for (let count = choices.below(4); count > 0; count--) {
+    draft.disturb(`c${(draft.clients % workload.clientsMax) + 1}`, node, crashMs, 700)
+    draft.request(node, atMs - unsyncedMs, workload.types[0])
+  }
+  draft.crash([node], crashMs, 1, unsyncedMs + 1)
+  if (choices.chance(0.4))
+    draft.partition(choices.some(draft.nodes, 1), crashMs + delayMs, draft.duration())
+  for (let count = choices.pick([1, 1, 2]); count > 0; count--)
+    draft.request(node, crashMs + choices.pick([2, draft.duration()]), workload.types[0])
 }
 
 /** Removes a fault, or changes when it begins or ends. */
@@ -66,34 +114,89 @@ const reseeded: Mutation = (draft) => {
   draft.script = { ...draft.script, seed: draft.choices.seed() }
 }
 
-/** The faults in force last much longer. Clients keep waiting, in case that a node gives up and answers. */
-const outage: Mutation = (draft, { atMs }) => {
+/**
+ * Tests what a reply has promised. Nodes may crash, which also ends their retries, and then two quorums are read,
+ * of which the first mostly lacks the node that replied.
+ */
+export const audit: Mutation = (draft, { node, atMs }) => {
+  const { choices, nodes, workload, hopMs } = draft
+  const fromMs = atMs + instantMs
+  const forMs = 8 * hopMs + choices.pick([20, 20, 400]) + 400 * workload.services.length
+  draft.script = truncated(draft.script, fromMs)
+  const crashed = choices.pick([[], choices.some(nodes, 1), nodes, nodes])
+  draft.crash(crashed, fromMs, draft.delayMs)
+  for (const [at, left] of [
+    choices.pick([node, node, choices.pick(nodes)]),
+    choices.pick(nodes),
+  ].entries()) {
+    const minority = choices.minority(left, nodes)
+    const [asked = node] = choices.some(
+      nodes.filter((id) => !minority.includes(id)),
+      1,
+    )
+    draft.partition(minority, fromMs + at * forMs, forMs)
+    draft.request(asked, fromMs + at * forMs + 2 * draft.delayMs + 1, workload.types.at(-1))
+  }
+}
+
+/** The faults in force, or a new one, last long. Clients keep waiting, in case that a node gives up and answers. */
+export const outage: Mutation = (draft, moment) => {
   const { choices } = draft
-  const by = draft.size(300, choices.pick([3_000, 15_000, outageMsMax])) + choices.below(600) - 290
-  const script = stretched(draft.script, choices.chance(0.2) ? 0 : atMs, by)
-  draft.script = { ...script, work: { ...script.work, timeoutMs: script.work.timeoutMs + by } }
+  const msMax = choices.pick([3_000, 3_000, 15_000, 15_000, outageMsMax])
+  // A number of the answer is a time, or counts attempts.
+  const limitMs = choices.pick([
+    draft.size(300, msMax),
+    attemptMs * draft.size(3, msMax / attemptMs),
+  ])
+  const by = limitMs + choices.below(900) - 200
+  const atMs = choices.chance(0.1) ? 0 : moment.atMs
+  draft.script = patient(stretched(draft.script, atMs + instantMs, by), by)
+  if (choices.chance(0.6)) addLasting(draft, { ...moment, atMs }, by)
+  if (choices.chance(0.5)) request(draft, { ...moment, atMs: atMs + choices.pick([0, by - 100]) })
 }
 
-/** Many operations come in between, or before all else, while the faults in force last. */
-const burst: Mutation = (draft, moment) => {
-  const atMs = draft.choices.chance(0.3) ? 0 : moment.atMs
-  const before = draft.script
-  const forMs = addBurst(draft, atMs)
-  const added = draft.script.work.script.slice(before.work.script.length)
-  const later = stretched(before, atMs, forMs)
-  const script = [...later.work.script, ...added].sort((a, b) => a[1] - b[1])
-  draft.script = { ...later, work: { ...later.work, script } }
-}
+/** From `min` to `max` operations come in between, or before all else, while the faults in force last. */
+export const burstOf =
+  (min: number, max: number): Mutation =>
+  (draft, moment) => {
+    const { choices, script: before } = draft
+    const atMs = choices.chance(0.4) ? 0 : moment.atMs
+    const forMs = addBurst(
+      draft,
+      atMs,
+      draft.size(min, Math.min(max, 30 * draft.workload.clientsMax)),
+    )
+    const added = draft.script.work.script.slice(before.work.script.length)
+    const later = stretched(before, atMs, forMs)
+    const script = [...later.work.script, ...added].sort((a, b) => a[1] - b[1])
+    draft.script = { ...later, work: { ...later.work, script } }
+    if (choices.chance(0.4))
+      addLasting(draft, { ...moment, atMs }, choices.pick([forMs, 1 + choices.below(forMs)]))
+  }
 
-/** The mutations that keep a run small. One that recurs is drawn more often. */
-export const smallMutations: readonly Mutation[] = [
+/** One that recurs is drawn more often. */
+const smallMutations: readonly Mutation[] = [
   ...[request, fault, continuation].flatMap((one) => [one, one, one]),
+  overtaking,
+  overtaking,
+  (draft, moment) => (draft.workload.hasCrashes ? amnesia : overtaking)(draft, moment),
   changedFault,
   movedRequest,
   reseeded,
 ]
 
-export const largeMutations: readonly Mutation[] = [outage, burst, burst]
+/** One or two mutations that keep a run small. */
+export const smallMutation: Mutation = (draft, moment) => {
+  for (let count = draft.choices.pick([1, 2]); count > 0; count--)
+    draft.choices.pick(smallMutations)(draft, moment)
+}
+
+function addLasting(draft: Draft, { node, atMs }: Moment, forMs: Milliseconds): void {
+  const { choices, nodes, workload } = draft
+  if (workload.hasCrashes && choices.chance(0.3))
+    draft.crash(choices.pick([[node], nodes]), atMs + forMs, 1, forMs)
+  else choices.pick(faultsOf(draft))(draft, node, atMs, forMs)
+}
 
 function moved(draft: Draft, atMs: Milliseconds): Milliseconds {
   return Math.max(0, atMs + draft.choices.pick([-1, 1]) * draft.choices.scaled(1, 300))

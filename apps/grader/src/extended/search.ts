@@ -37,7 +37,7 @@ export async function searchExtended(
   const queue = strategies.map((strategy) => ({ strategy, used: 0 }))
   let reported = -1
   for (let [next] = queue; next !== undefined; [next] = queue) {
-    const { steps } = coverage
+    const { steps, overhead } = coverage
     const share = Math.max(steps / stepsMax, (systemClock.elapsed() - startedAt) / timeMs)
     if (!(share < 1)) break
     const done = Math.floor(share * progressParts)
@@ -47,7 +47,7 @@ export async function searchExtended(
     if (finding !== undefined) return finding
     program.reset()
     if (coverage.steps === steps) queue.shift()
-    next.used += (coverage.steps - steps) / next.strategy.weight
+    next.used += (coverage.steps - steps + coverage.overhead - overhead) / next.strategy.weight
     queue.sort((a, b) => a.used - b.used)
   }
   return undefined

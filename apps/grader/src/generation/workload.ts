@@ -28,6 +28,7 @@ export interface Workload {
   /** The sizes that any scenario has. */
   readonly allSizes: readonly number[]
   readonly clientsMax: number
+  readonly availableWith: OperationSource<never>['availableWith']
   readonly services: readonly NodeId[]
   /** The types of the operations. The first one usually writes. */
   readonly types: readonly string[]
@@ -56,6 +57,8 @@ export interface OperationSource<Op extends NodeOperation> {
   vary?(values: ValueDraws): (op: Op, client: number) => Op
   /** How many clients the extended search may use at once: from 1 to 500, and 10 by default. */
   readonly clientsMax?: number
+  /** Whom a node needs to answer a request. If it is given, the extended search cuts a node off from all others. */
+  readonly availableWith?: 'nobody' | 'majority'
 }
 
 /** The delay of every message. */
@@ -91,6 +94,7 @@ export function workloadOf<Op extends NodeOperation>(
     sizes: (seeded.length > 0 ? seeded : [first]).map(({ nodes }) => nodes),
     allSizes: [...new Set(all.map(({ nodes }) => nodes))],
     clientsMax: source.clientsMax ?? 10,
+    availableWith: source.availableWith,
     services,
     types: [...new Set(samples.map(({ type }) => type))],
     hasCrashes: kinds.includes('crash'),

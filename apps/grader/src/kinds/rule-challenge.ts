@@ -6,6 +6,7 @@ import type { Bilingual, ChallengeCard } from '../card.ts'
 import type { Challenge, Runs } from '../challenge.ts'
 import { drawnInputs, furtherSeeds } from '../extended/samples.ts'
 import type { ValueDraws } from '../extended/values.ts'
+import { labWalks } from '../extended/walks.ts'
 import type { ResultType } from './result-type.ts'
 
 /** The test suite of a rule challenge. */
@@ -101,6 +102,7 @@ function runsOf<Args extends readonly unknown[], Result>(
     strategies: () => [
       ...(input ? [drawnInputs((values) => callWith(input(values)))] : []),
       furtherSeeds(seeded),
+      labWalks,
     ],
     ...exam,
   }

@@ -233,6 +233,7 @@ const shortcuts = [
 export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd, {
   operation: readOrWrite,
   vary: anyInteger,
+  availableWith: 'majority',
   nodeOf: withoutRetry,
   dropsDuplicates: true,
   finalReads: readsAt(3),

@@ -248,6 +248,8 @@ export const paxosChallenge: Challenge = protocolChallenge<
     value: values.pick([true, true, true, false]) ? values.distinctText() : values.text(),
   }),
   clientsMax: 6,
+  availableWith: 'majority',
+  isAsynchronous: true,
   // Every attempt starts another proposer, and too many of them outbid each other whatever their backoff is.
   attemptMs: 6_000,
   finalReads: [propose('n1', 'X'), propose('n3', 'Y')],
