@@ -7,6 +7,7 @@ export {
   starterOf,
 } from './card.ts'
 export { type Challenge, lessonTrial, type Runs, type Trial } from './challenge.ts'
+export type { ClusterState, NodeState } from './grading/cluster-state.ts'
 export { gradeProgram, type ProgramRequest } from './grading/grade-program.ts'
 export { gradeInThread, type GradingRequest } from './grading/in-thread.ts'
 export type { Report } from './grading/report.ts'

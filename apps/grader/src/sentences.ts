@@ -44,7 +44,10 @@ const en = {
   'torn-writes':
     '{node} crashed at {ms} ms between two writes, and its disk kept only the earlier one. If it keeps both, this run passes. Values that belong together must be in one durable value',
   'lost-memory':
-    '{node} crashed at {ms} ms, and lost its memory and all that it was waiting for. Without crashes, this run passes',
+    '{node} crashed at {ms} ms, and lost its memory after it had answered a client. No node had written anything to disk. Without crashes, this run passes',
+  trigger:
+    '{fault}. That is only the trigger, which a correct protocol tolerates. Look for the mistake in what the nodes had stored and sent',
+  crashed: '{node} crashed at {ms} ms. Without crashes, this run passes',
   'late-message':
     'Messages from {node} to {peer} were delayed by {by} ms, from {ms} ms on. Without delays, this run passes',
   'held-messages':
@@ -83,6 +86,18 @@ const en = {
   'event-release': 'Held messages arrive: {who}',
   'event-step': '{text}',
   'event-omitted': 'Fault events that are left out from here on: {count}',
+  'state-at-reply': 'What the nodes had stored and sent at {time}, when {reply}',
+  'state-at-verdict': 'What the nodes had stored and sent at {time}, when the violation was found',
+  'state-down': '{node} (down)',
+  'state-no-writes': 'Nothing written to disk',
+  'state-more-writes': 'Other writes, not shown: {count}',
+  'state-more-messages': 'Earlier messages, not shown: {count}',
+  'state-synced': 'On disk: {name} = {value}',
+  'state-unsynced': 'Not yet synced: {name} = {value}',
+  'state-replaced': 'Later overwritten: {name} = {value}',
+  'state-lost': 'Lost in a crash: {name} = {value}',
+  'state-sent': 'Sent to {to}: {message}',
+  'state-undelivered': 'Sent to {to}: {message} (not received by {who})',
 } as const
 
 const zh: Readonly<Record<keyof typeof en, string>> = {
@@ -123,7 +138,10 @@ const zh: Readonly<Record<keyof typeof en, string>> = {
   'torn-writes':
     '{node} 在 {ms} ms 时崩溃，崩溃发生在两次写入之间，磁盘只保留了前一次。如果两次都保留，这次运行就能通过。必须保持一致的数据要放在同一个持久值里',
   'lost-memory':
-    '{node} 在 {ms} ms 时崩溃，内存中的状态和正在等待的操作都随之丢失。如果没有崩溃，这次运行就能通过',
+    '{node} 在 {ms} ms 时崩溃，丢失了内存中的状态。此前它已经响应过客户端，却没有任何节点写过磁盘。如果没有崩溃，这次运行就能通过',
+  trigger:
+    '{fault}。这只是触发条件，正确的协议应当能够容忍。错误本身要从各节点已存储和已发送的内容中查找',
+  crashed: '{node} 在 {ms} ms 时崩溃。如果没有崩溃，这次运行就能通过',
   'late-message':
     '从 {ms} ms 起，{node} 发往 {peer} 的消息被延迟了 {by} ms。如果没有延迟，这次运行就能通过',
   'held-messages':
@@ -161,6 +179,18 @@ const zh: Readonly<Record<keyof typeof en, string>> = {
   'event-release': '被扣留的消息到达：{who}',
   'event-step': '{text}',
   'event-omitted': '此后省略了 {count} 个故障事件',
+  'state-at-reply': '{time} 时，{reply}。此时各节点已存储和已发送的内容',
+  'state-at-verdict': '{time} 时发现违例。此时各节点已存储和已发送的内容',
+  'state-down': '{node}（已宕机）',
+  'state-no-writes': '没有写过磁盘',
+  'state-more-writes': '另有 {count} 次写入未显示',
+  'state-more-messages': '更早的 {count} 条消息未显示',
+  'state-synced': '已刷盘：{name} = {value}',
+  'state-unsynced': '尚未刷盘：{name} = {value}',
+  'state-replaced': '后被覆盖：{name} = {value}',
+  'state-lost': '崩溃时丢失：{name} = {value}',
+  'state-sent': '发给 {to}：{message}',
+  'state-undelivered': '发给 {to}：{message}（{who} 未收到）',
 }
 
 /** Message templates for a report's notes. */

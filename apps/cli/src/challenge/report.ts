@@ -1,4 +1,5 @@
 import { type Challenge, type Report, sayNote, timelineOf } from '@lockstep/grader'
+import { stateText } from '@lockstep/grader/internal'
 import { counted } from '@lockstep/process/internal'
 import { encodeLink } from '@lockstep/sim'
 import { challengeUrl } from '../page-url.ts'
@@ -55,6 +56,7 @@ export function reportLines(
     ['Code', [note && location + sayNote(note.fact, lang)]],
     ['Why', [why?.[lang] ?? why?.en]],
     ['Steps', stepsOf(report, lang)],
+    ['Nodes', nodesOf(report, lang)],
     ['Output', output],
     ['Tried', [result === 'passed' ? `${all}. That is evidence, not a proof.` : all]],
     [
@@ -78,7 +80,7 @@ export function reportLines(
     ...rows.flatMap(([name, lines]) =>
       lines
         .filter((line) => typeof line === 'string')
-        .map((line, at) => (at === 0 ? name : '').padEnd(9) + line),
+        .map((line, at) => (at === 0 ? name : '').padEnd(9) + printable(line)),
     ),
   ]
 }
@@ -87,4 +89,22 @@ function stepsOf(report: Report, lang: 'en' | 'zh'): readonly string[] {
   return timelineOf(report).map(
     ({ at, fact }) => `${Math.round(at / 1000)} ms  ${sayNote(fact, lang)}`,
   )
+}
+
+function nodesOf({ state }: Report, lang: 'en' | 'zh'): readonly string[] {
+  if (state === undefined) return []
+  const { title, nodes } = stateText(state, lang)
+  const width = Math.max(0, ...nodes.flatMap(({ lines }) => lines.map(({ time }) => time.length)))
+  return [
+    title,
+    ...nodes.flatMap((node) => [
+      node.title,
+      ...node.lines.map(({ time, text }) => `  ${time.padStart(width)}  ${text}`),
+    ]),
+  ]
+}
+
+/** An answer's strings must not control the terminal. */
+function printable(line: string): string {
+  return line.replaceAll(/(?![\t\n])\p{Cc}/gu, '\ufffd')
 }

@@ -30,7 +30,9 @@ export async function causeOf(observed: ObservedRun, passes: Passes): Promise<Ca
   const passesWithout = (some: readonly TimedFault[]): Promise<boolean> =>
     passes({ ...scenario, faults: scenario.faults.filter((one) => !some.includes(one)) })
   if (scenario.faults.length === 0 || !(await passesWithout(scenario.faults))) {
-    return (await needsOverlap(observed.run, passes)) ? because({ say: 'overlapping' }) : undefined
+    return (await needsOverlap(observed.run, passes))
+      ? triggeredBy({ say: 'overlapping' })
+      : undefined
   }
   const ofCrash = await crashCauseOf(observed, passes)
   if (ofCrash !== undefined) return ofCrash
@@ -38,15 +40,15 @@ export async function causeOf(observed: ObservedRun, passes: Passes): Promise<Ca
   const [delay] = delays
   if (delay !== undefined && (await passesWithout(delays))) {
     const { from: node, to: peer, by, at } = delay
-    return because({ say: 'late-message', node, peer, by, ms: Math.round(at) })
+    return triggeredBy({ say: 'late-message', node, peer, by, ms: Math.round(at) })
   }
   const holds = scenario.faults.filter((one) => one.do === 'hold')
-  if (holds.length > 0 && (await passesWithout(holds))) return because({ say: 'held-messages' })
+  if (holds.length > 0 && (await passesWithout(holds))) return triggeredBy({ say: 'held-messages' })
   const losses = scenario.faults.filter((one) => lossKinds.includes(one.do))
   if (losses.length === 0 || !(await passesWithout(losses))) return undefined
   const by = Math.ceil(Math.max(...losses.map((one) => one.for ?? scenario.healMs - one.at)))
   const ms = Math.round(Math.min(...losses.map(({ at }) => at)))
-  return because({ say: 'lost-messages', by, ms })
+  return triggeredBy({ say: 'lost-messages', by, ms })
 }
 
 async function crashCauseOf(
@@ -76,7 +78,13 @@ async function crashCauseOf(
   if (told !== undefined && (await passes(keepingWrites(run, undefined, crashes))))
     return blame('lost-writes', told, told.lostStep)
   const faults = scenario.faults.filter((one) => one.do !== 'crash')
-  return (await passes({ ...scenario, faults })) ? blame('lost-memory', first) : undefined
+  if (!(await passes({ ...scenario, faults }))) return undefined
+  // A crash also interrupts operations and changes quorums, so it does not show that anything had to be durable.
+  const forgotten = blame('lost-memory', first)
+  const usesDisk = [...run.trace.events()].some(({ kind }) => kind === 'append')
+  if (!usesDisk && forgotten.note !== undefined) return forgotten
+  const { node = '', at } = first.event
+  return triggeredBy({ say: 'crashed', node, ms: Math.round(at / 1_000) })
 }
 
 /** The same scenario, in which the crashes of one node, or of all, lose no write. The others lose what they lost. */
@@ -131,6 +139,10 @@ async function needsOverlap({ scenario }: Run, passes: Passes): Promise<boolean>
     .map(([, atMs, op]) => [0, atMs, op] as const)
   const longer = healMs + 200 * script.length
   return passes({ ...scenario, faults: [], work: { ...work, script }, healMs: longer })
+}
+
+function triggeredBy(fault: Fact): Cause {
+  return because({ say: 'trigger', fault })
 }
 
 function because(fact: Fact): Cause {

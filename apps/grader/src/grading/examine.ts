@@ -30,7 +30,12 @@ export async function examine(
 ): Promise<ObservedRun> {
   const calls: CallAtStep[] = []
   const output: string[] = []
-  const execution = execute(lab, scenario, { ...limits, stepsMax, onStep: () => program.stepped() })
+  const execution = execute(lab, scenario, {
+    ...limits,
+    stepsMax,
+    keeping: { rows: 'all' },
+    onStep: () => program.stepped(),
+  })
   program.observer = {
     output,
     called: (call) => calls.push({ ...call, step: execution.steps }),

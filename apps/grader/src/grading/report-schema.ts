@@ -1,5 +1,6 @@
 /** Schemas for reports from the sandbox or a file. They are untrusted, so every field and size is validated. */
 import * as v from 'valibot'
+import { stateLimits, writeStatuses } from './cluster-state.ts'
 import { between, recordSchemas, rowsMax } from './record-schema.ts'
 import type { Recording } from './recording.ts'
 import { type Progress, type Report, results, stages } from './report.ts'
@@ -40,6 +41,24 @@ export const recordingSchema = v.pipe(
   ),
 )
 
+const { nodesMax, writesMax, messagesMax } = stateLimits
+const nodeIds = listOf(name, nodesMax)
+/** A scenario may delay a message for longer than a recording may last. */
+const moment = between(0, Number.MAX_SAFE_INTEGER)
+const nodeState = v.object({
+  id: name,
+  isDown: v.boolean(),
+  stored: listOf(
+    v.object({ at: moment, name, value: text, status: v.picklist(writeStatuses) }),
+    writesMax,
+  ),
+  sent: listOf(
+    v.object({ at: moment, message: text, to: nodeIds, undelivered: nodeIds }),
+    messagesMax,
+  ),
+  omitted: v.object({ writes: count, messages: count }),
+})
+
 export const reportSchema = v.object({
   result: v.picklist(results),
   tried: v.object({
@@ -60,6 +79,9 @@ export const reportSchema = v.object({
   goal: optional(name),
   note: optional(v.object({ fact: factSchema, line: optional(count), step: optional(count) })),
   why: optional(v.object({ en: text, zh: optional(text) })),
+  state: optional(
+    v.object({ at: moment, reply: optional(factSchema), nodes: listOf(nodeState, nodesMax) }),
+  ),
   verdict: optional(verdict),
   isFoundBySearch: flag,
   isGenerated: flag,

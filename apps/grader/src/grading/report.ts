@@ -1,6 +1,7 @@
 import type { Verdict } from '@lockstep/process'
 import type { Note } from '../answer/program.ts'
 import type { Bilingual } from '../card.ts'
+import type { ClusterState } from './cluster-state.ts'
 import type { Recording } from './recording.ts'
 
 /**
@@ -70,6 +71,8 @@ export interface Report {
   readonly note?: Note & { readonly step?: number }
   /** Why the call is wrong, or which fault of the run the failure depends on. */
   readonly why?: Bilingual
+  /** What each node of an unsafe protocol had stored and sent at the wrong reply. */
+  readonly state?: ClusterState
   /** The checker's verdict on the failing run. A run in which a wrong call did no damage has none. */
   readonly verdict?: Verdict
   /** The seed of the failing run, and its steps before it was shrunk. Stored scenarios have none. */

@@ -14,6 +14,7 @@ import type { Challenge, Trial } from '../challenge.ts'
 import { sayNote } from '../sentences.ts'
 import { diagnose, type ObservedRun, examine, limits, stallOf } from './examine.ts'
 import { causeOf } from './cause.ts'
+import { clusterStateOf } from './cluster-state.ts'
 import { withoutNeedless } from './reduction.ts'
 import { record } from './recording.ts'
 import type { Progress, Report } from './report.ts'
@@ -154,6 +155,7 @@ export class Runner {
     return {
       ...diagnosis,
       ...cause,
+      ...(hasCause && { state: clusterStateOf(failing, diagnosis.note) }),
       ...(isStoryTrue && { why: trial.why }),
       ...(stall && { note: { fact: stall } }),
       ...(verdict.is === 'violated' && { verdict: withoutAssertion(verdict) }),

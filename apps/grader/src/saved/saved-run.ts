@@ -5,7 +5,7 @@ import { recordingSchema, reportSchema } from '../grading/report-schema.ts'
 import type { Report } from '../grading/report.ts'
 
 /** A recorded run with its diagnosis. */
-export interface SavedRun extends Pick<Report, 'verdict' | 'note' | 'why' | 'output'> {
+export interface SavedRun extends Pick<Report, 'verdict' | 'note' | 'why' | 'state' | 'output'> {
   readonly title: string
   readonly recording: Recording
   /** Whether the run was too long, so that only the messages near its evidence were kept. */
@@ -16,7 +16,7 @@ const format = 'lockstep-run-1'
 export const savedRunLengthMax: number = 64 << 20
 
 const savedRun = v.object({
-  ...v.pick(reportSchema, ['verdict', 'note', 'why', 'output']).entries,
+  ...v.pick(reportSchema, ['verdict', 'note', 'why', 'state', 'output']).entries,
   format: v.literal(format),
   title: v.pipe(v.string(), v.maxLength(200)),
   recording: recordingSchema,

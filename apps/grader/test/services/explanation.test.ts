@@ -46,6 +46,22 @@ test('a lost value is shown from its acknowledgement over the crash to the read'
   expect(code.split('\n')[(report.note?.line ?? 0) - 1]).toContain("'Broadcast'")
 })
 
+test('a crash that only interrupts a write is a trigger, and the disks show the mistake', async () => {
+  const [id, , code] = edited(
+    'abd-register',
+    'skips the write-back when all times are equal',
+    /const copy = await newest\(\)\n.*/,
+    `const copies = await self.quorum('Get')
+    const copy = copies.reduce((a, b) => (isNewer(b, a) ? b : a))
+    if (copies.some(({ time }) => time !== copy.time)) await self.quorum('Put', copy)`,
+  )
+  const { why, state } = await graded(id, code, 0)
+  expect(why?.en).toMatch(/only the trigger/)
+  expect(new Set(state?.nodes.map(({ stored }) => stored.at(-1)?.value))).toEqual(
+    new Set(['{ time: 1, value: 4 }', '{ time: 1, value: 5 }']),
+  )
+})
+
 test('the run of a rule shows its wrong call and its faults, in both languages', async () => {
   const code = challengeOf('lock-fence').starter
   const events = timelineOf(await graded('lock-fence', code, 0))

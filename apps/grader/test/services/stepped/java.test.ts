@@ -101,6 +101,7 @@ describe.runIf(hasJava)('answers in Java', () => {
       own.verdict?.text,
     ])
     expect(java.note?.line).toBeGreaterThan(9)
+    expect(java.state?.nodes.flatMap(({ sent }) => sent).length).toBeGreaterThan(0)
   })
 
   test('a seed gives the same run in a new JVM', async () => {

@@ -5,6 +5,7 @@ import { countUpTo } from '../run/changes.ts'
 import { translateFact } from '../translate-run.ts'
 import { challengeTexts } from '../app/challenge-texts.ts'
 import { language, texts } from '../texts.ts'
+import { NodeStates } from './node-states.tsx'
 import { Timeline } from './timeline.tsx'
 
 const logLinesShown = 12
@@ -44,6 +45,7 @@ export function Evidence(props: { saved: SavedRun; children: JSX.Element }): JSX
       <Show when={note ?? why}>
         <Timeline report={props.saved} />
       </Show>
+      <NodeStates state={props.saved.state} />
       {props.children}
       <Show when={output.length > 0} fallback={<Logs saved={props.saved} />}>
         <section>

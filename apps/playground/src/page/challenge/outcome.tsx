@@ -10,6 +10,7 @@ import { For, Index, type JSX, Show } from 'solid-js'
 import { challengeTexts } from '../app/challenge-texts.ts'
 import { language, translate } from '../texts.ts'
 import type { Attempt } from './attempts.ts'
+import { NodeStates } from './node-states.tsx'
 import { Timeline } from './timeline.tsx'
 import { wordsOf } from '../app/challenge-words.ts'
 
@@ -73,6 +74,7 @@ export function Outcome(props: {
         {props.isStale && challengeTexts.stale}
       </p>
       <Timeline report={report()} />
+      <NodeStates state={report().state} />
       <Show when={report().output.length > 0}>
         <details>
           <summary>{challengeTexts.output}</summary>
