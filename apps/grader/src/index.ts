@@ -10,7 +10,7 @@ export { type Challenge, lessonTrial, type Runs, type Trial } from './challenge.
 export type { ClusterState, NodeState } from './grading/cluster-state.ts'
 export { gradeProgram, type ProgramRequest } from './grading/grade-program.ts'
 export { gradeInThread, type GradingRequest } from './grading/in-thread.ts'
-export type { Report } from './grading/report.ts'
+export type { Budget, ExtendedCoverage, Progress, Report } from './grading/report.ts'
 export { gradeJava, type JavaRequest } from './java/grade-java.ts'
 export { type JavaFiles, javaFilesOf } from './java/source.ts'
 export { type ProtocolExam, protocolChallenge } from './kinds/protocol-challenge.ts'

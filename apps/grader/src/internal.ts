@@ -1,8 +1,15 @@
 /** Exports for Lockstep's own page and command line, which load no lab. They may change in any release. */
 export { type ChallengeCard, type ChallengeWords, codeLengthMax, starterOf } from './card.ts'
+export { coverageText, repeatFlagsOf } from './coverage-text.ts'
 export type { Recording } from './grading/recording.ts'
 export { type GraderMessage, readGraderMessage } from './grading/report-schema.ts'
-export { noResultReport, type Progress, type Report } from './grading/report.ts'
+export {
+  type Budget,
+  noResultReport,
+  type Progress,
+  type Report,
+  searchSeconds,
+} from './grading/report.ts'
 export { Watchdog } from './grading/watchdog.ts'
 export { readSavedRun, type SavedRun, savedRunLengthMax } from './saved/saved-run.ts'
 export { noteSentences, sayNote } from './sentences.ts'

@@ -98,6 +98,23 @@ const en = {
   'state-lost': 'Lost in a crash: {name} = {value}',
   'state-sent': 'Sent to {to}: {message}',
   'state-undelivered': 'Sent to {to}: {message} (not received by {who})',
+  'search-goes-on': 'No violation found so far. The search goes on',
+  'search-for-seconds':
+    'No violation found so far. The search goes on for up to {seconds} s; Ctrl-C cancels it',
+  'violation-found': 'Found a violation. Shrinking its run',
+  cancelled: 'Cancelled before the search had ended, so this is not a pass',
+  extended: 'Extended search: steps {steps}, runs {runs}',
+  'extended-with-faults':
+    'Extended search: steps {steps}, runs {runs}. What happened in them: {list}',
+  'covered-crashes': 'crashes',
+  'covered-partialWrites': 'crashes that lost writes',
+  'covered-pauses': 'pauses',
+  'covered-stalls': 'slow syncs',
+  'covered-partitions': 'partitions',
+  'covered-losses': 'lost messages',
+  'covered-delays': 'delays',
+  'covered-duplicates': 'duplicates',
+  'covered-overlaps': 'overlapping requests',
 } as const
 
 const zh: Readonly<Record<keyof typeof en, string>> = {
@@ -191,6 +208,21 @@ const zh: Readonly<Record<keyof typeof en, string>> = {
   'state-lost': '崩溃时丢失：{name} = {value}',
   'state-sent': '发给 {to}：{message}',
   'state-undelivered': '发给 {to}：{message}（{who} 未收到）',
+  'search-goes-on': '目前未发现违例，搜索仍在继续',
+  'search-for-seconds': '目前未发现违例，搜索还将继续最多 {seconds} 秒；按 Ctrl-C 可以取消',
+  'violation-found': '已发现违例，正在精简出错的运行',
+  cancelled: '搜索尚未结束就已取消，因此不算通过',
+  extended: '扩展搜索：共 {steps} 步、{runs} 次运行',
+  'extended-with-faults': '扩展搜索：共 {steps} 步、{runs} 次运行。其中实际发生的次数：{list}',
+  'covered-crashes': '崩溃',
+  'covered-partialWrites': '丢失写入的崩溃',
+  'covered-pauses': '停顿',
+  'covered-stalls': '刷盘变慢',
+  'covered-partitions': '网络分区',
+  'covered-losses': '消息丢失',
+  'covered-delays': '消息延迟',
+  'covered-duplicates': '消息重复',
+  'covered-overlaps': '请求重叠',
 }
 
 /** Message templates for a report's notes. */

@@ -41,7 +41,7 @@ export async function benchPage(
         row(
           `${outcome} of the slowest one (${slowest}), ms`,
           slowestMs,
-          outcome === 'pass' ? 10_000 : 3_000,
+          outcome === 'first answer' ? 10_000 : 3_000,
         ),
       ]),
     ]

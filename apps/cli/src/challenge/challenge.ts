@@ -1,21 +1,24 @@
 import { randomInt } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { commandOf } from '@lockstep/maelstrom/internal'
 import {
+  type Budget,
   type Challenge,
   gradeInThread,
   gradeJava,
   gradeProgram,
+  type GradingRequest,
   type JavaFiles,
   javaFilesOf,
   loadChallenges,
   type Report,
   starterOf,
 } from '@lockstep/grader'
+import { searchSeconds } from '@lockstep/grader/internal'
+import { commandOf } from '@lockstep/maelstrom/internal'
 import { messageOf } from '@lockstep/process/async'
 import { type Command, Option } from 'commander'
-import { seed } from '../terminal/arguments.ts'
+import { integerBetween, seed } from '../terminal/arguments.ts'
 import { withForeignProgram } from '../terminal/foreign-program.ts'
 import { printJson, printLine, printTable } from '../terminal/output.ts'
 import { saveRunFile } from '../terminal/saved-run.ts'
@@ -23,12 +26,15 @@ import { shellWord } from '../terminal/shell-word.ts'
 import { readText } from '../terminal/text-file.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
 import { readJava } from './java-file.ts'
+import { withProgress } from './progress.ts'
 import { type Submission, reportDocument, reportLines } from './report.ts'
 
 interface Options {
   readonly json?: boolean
   readonly from?: string
   readonly seed?: number
+  readonly seconds?: number
+  readonly steps?: number
   readonly lang: 'en' | 'zh'
   readonly language?: 'typescript' | 'java'
   readonly bin?: string
@@ -58,6 +64,16 @@ export function addChallenge(program: Command): void {
     )
     .option('--from <file>', "take a teacher's challenges from a file")
     .option('--seed <number>', 'the first of the fresh seeds; random by default', seed)
+    .option(
+      '--seconds <number>',
+      `how long the extended search runs before a pass; ${searchSeconds} without --steps, and 0 skips it`,
+      integerBetween(0, 1_000_000),
+    )
+    .option(
+      '--steps <number>',
+      'the most steps of the extended search; with --seed, it repeats a search exactly',
+      integerBetween(0, Number.MAX_SAFE_INTEGER),
+    )
     .addOption(
       new Option('--lang <language>', 'the language of tasks and explanations')
         .choices(['en', 'zh'])
@@ -95,7 +111,7 @@ async function challengeCommand(
   else if (solution) printLine(await solutionOf(challenge, options))
   else if (bin !== undefined) await withForeignProgram(() => gradeCommand(challenge, bin, options))
   else if (file === undefined) await writeStarter(challenge, options)
-  else await gradeFile(challenge, file, options)
+  else await withForeignProgram(() => gradeFile(challenge, file, options))
 }
 
 function checkUsage(id: string | undefined, file: string | undefined, options: Options): void {
@@ -106,8 +122,9 @@ function checkUsage(id: string | undefined, file: string | undefined, options: O
   if ((bin ?? language) !== undefined && (id === undefined || file !== undefined)) {
     throw new UsageError('--bin and --language take the id of a challenge, and no file.')
   }
-  if (options.seed !== undefined && (file ?? bin) === undefined) {
-    throw new UsageError('--seed is for grading. Name a challenge and the file of your answer.')
+  const flag = (['seed', 'seconds', 'steps'] as const).find((name) => options[name] !== undefined)
+  if (flag !== undefined && (file ?? bin) === undefined) {
+    throw new UsageError(`--${flag} is for grading. Name a challenge and the file of your answer.`)
   }
 }
 
@@ -176,24 +193,27 @@ async function writeStarter(challenge: Challenge, options: Options): Promise<voi
 }
 
 async function gradeFile(challenge: Challenge, file: string, options: Options): Promise<void> {
-  if (file.endsWith('.java'))
-    return withForeignProgram(() => gradeJavaFile(challenge, file, options))
+  if (file.endsWith('.java')) return gradeJavaFile(challenge, file, options)
   const code = (await readText(file)).replaceAll(/\r\n?/g, '\n')
-  const report = await gradeInThread({ ...requestOf(challenge, options), code })
+  const report = await graded(challenge, options, (request) => gradeInThread({ ...request, code }))
   print(challenge, report, { file, ...(options.from === undefined && { code }) }, options)
 }
 
 async function gradeJavaFile(challenge: Challenge, file: string, options: Options): Promise<void> {
   checkProtocol(challenge)
   const code = await readJava(file)
-  const report = await gradeJava({ ...requestOf(challenge, options), code, lang: options.lang })
+  const report = await graded(challenge, options, (request) =>
+    gradeJava({ ...request, code, lang: options.lang }),
+  )
   await saveAndPrint(challenge, report, file, options)
 }
 
 async function gradeCommand(challenge: Challenge, bin: string, options: Options): Promise<void> {
   const command = commandOf(bin)
   checkProtocol(challenge)
-  const report = await gradeProgram({ ...requestOf(challenge, options), command })
+  const report = await graded(challenge, options, (request) =>
+    gradeProgram({ ...request, command }),
+  )
   await saveAndPrint(challenge, report, command.at(-1) ?? '', options)
 }
 
@@ -210,8 +230,29 @@ async function saveAndPrint(
   print(challenge, report, { file, run }, options)
 }
 
-function requestOf({ id }: Challenge, { from, seed: firstSeed = randomInt(2 ** 32) }: Options) {
-  return { id, firstSeed, from }
+async function graded(
+  { id }: Challenge,
+  options: Options,
+  grade: (request: Omit<GradingRequest, 'code'>) => Promise<Report>,
+): Promise<Report> {
+  const { from, seed: firstSeed = randomInt(2 ** 32), json = false, lang } = options
+  const request = { id, firstSeed, from, budget: budgetOf(options) }
+  // Whatever ends the command early, such as a broken pipe, must not look like a pass.
+  process.exitCode = exit.unexpected
+  // A script may read both streams as one document.
+  if (json && !process.stderr.isTTY) return grade(request)
+  return withProgress(request.budget, lang, (onProgress) => grade({ ...request, onProgress }))
+}
+
+function budgetOf({
+  steps,
+  seconds = steps === undefined ? searchSeconds : undefined,
+}: Options): Budget {
+  if (seconds === 0 || steps === 0) return {}
+  return {
+    ...(seconds !== undefined && { timeMs: seconds * 1_000 }),
+    ...(steps !== undefined && { stepsMax: steps }),
+  }
 }
 
 function print(
@@ -221,7 +262,7 @@ function print(
   options: Options,
 ): void {
   const { json = false, lang } = options
-  if (report.result !== 'passed') process.exitCode = exit.unexpected
+  if (report.result === 'passed') process.exitCode = 0
   if (json) printJson(reportDocument(challenge, report, submission, lang))
   else for (const line of reportLines(challenge, report, submission, lang)) printLine(line)
 }

@@ -1,12 +1,12 @@
 import { type Challenge, type Report, sayNote, timelineOf } from '@lockstep/grader'
-import { stateText } from '@lockstep/grader/internal'
+import { coverageText, repeatFlagsOf, stateText } from '@lockstep/grader/internal'
 import { counted } from '@lockstep/process/internal'
 import { encodeLink } from '@lockstep/sim'
 import { challengeUrl } from '../page-url.ts'
 import { shellWord } from '../terminal/shell-word.ts'
 
 const headlines: Readonly<Record<Report['result'], string>> = {
-  passed: 'passed',
+  passed: 'passed: no violation found',
   unsafe: 'unsafe',
   'too-careful': 'more careful than needed',
   'no-progress': 'not enough progress',
@@ -48,6 +48,7 @@ export function reportLines(
   const location = note?.line === undefined ? '' : `${file}:${note.line}: `
   const all = `${counted(tried.scenarios, 'stored scenario')}, ${generated}${counted(tried.inputs, 'input')}, ${states}${counted(tried.seeds, 'seed')} from ${tried.firstSeed}`
   const shrunk = found && recording && `; shrunk from ${found.steps} steps to ${recording.steps}`
+  const repeat = repeatFlagsOf(report)
   const isWatchable = result !== 'passed' && recording !== undefined && code !== undefined
   const rows: readonly (readonly [string, readonly (string | false | undefined)[]])[] = [
     ['Result', [headlines[result]]],
@@ -58,15 +59,25 @@ export function reportLines(
     ['Steps', stepsOf(report, lang)],
     ['Nodes', nodesOf(report, lang)],
     ['Output', output],
-    ['Tried', [result === 'passed' ? `${all}. That is evidence, not a proof.` : all]],
     [
-      'Found',
+      'Tried',
       [
-        report.isFoundBySearch && 'by the systematic search',
-        report.isGenerated && 'by a scenario that was generated from the runs of this answer',
-        found && `by seed ${found.seed}${shrunk ?? ''}. Repeat it with --seed ${found.seed}`,
+        all,
+        tried.extended && coverageText(tried.extended, lang),
+        result === 'passed' && 'That is evidence, not a proof.',
       ],
     ],
+    [
+      'Found',
+      tried.extended !== undefined
+        ? [result !== 'passed' && 'by the extended search']
+        : [
+            report.isFoundBySearch && 'by the systematic search',
+            report.isGenerated && 'by a scenario that was generated from the runs of this answer',
+            found && `by seed ${found.seed}${shrunk ?? ''}. Repeat it with --seed ${found.seed}`,
+          ],
+    ],
+    ['Repeat', [repeat && `with ${repeat}`]],
     [
       'Watch',
       [

@@ -65,11 +65,13 @@ describe.concurrent('the manual', () => {
   test.runIf(hasPython)('has a stepped program that is graded', async () => {
     const cwd = await folder('python')
     await writeFile(join(cwd, 'steps.py'), codeAfter('`steps.py`'))
-    const { code, stdout } = await lockstep(
+    const { code, stdout, stderr } = await lockstep(
       ['challenge', 'unique-ids', '--bin', 'python3 steps.py'],
       { cwd },
     )
     expect([code, stdout]).toEqual([1, expect.stringContaining('Two operations returned 0')])
+    expect(stderr).toMatch(/^Found a violation/)
+    expect(stdout).toMatch(/^Nodes [^]*Sent to \w+: NextReply 0$/m)
     const saved = await readFile(join(cwd, /lockstep play (\S+)/.exec(stdout)?.[1] ?? ''), 'utf8')
     expect(JSON.parse(saved).verdict.text).toBe('Two operations returned 0')
   })

@@ -1,8 +1,9 @@
+import { once } from 'node:events'
 import { mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { lockstep } from '../command.ts'
+import { lockstep, startLockstep } from '../command.ts'
 
 const root = join(import.meta.dirname, '../../../..')
 let cwd = ''
@@ -33,11 +34,43 @@ test('a reader begins a challenge, fails it on a line, and passes it', async () 
   )
   await writeFile(file, `\ufeff${solved.replaceAll('\n', '\r\n')}`, 'utf16le')
   expect((await challenge('ids-clock')).code).toBe(2)
-  const passed = await challenge('ids-clock', 'ids-clock.ts', '--json', '--seed', '5')
+  const passed = await challenge(
+    'ids-clock',
+    'ids-clock.ts',
+    '--json',
+    '--seed',
+    '5',
+    '--steps',
+    '500',
+  )
   expect([passed.code, JSON.parse(passed.stdout)]).toMatchObject([
     0,
-    { result: 'passed', tried: { seeds: 100, firstSeed: 5 } },
+    { result: 'passed', tried: { seeds: 100, firstSeed: 5, extended: {} } },
   ])
+  expect(passed.stderr).toBe('')
+})
+
+const solution =
+  'export const onTry = (state) => ({ none: "run", tried: "repeat" })[state] ?? "refuse"'
+
+test('a pass says what its search tried, and the printed flags repeat it', async () => {
+  await writeFile(join(cwd, 'right.ts'), solution)
+  const first = await challenge('tx-tcc-try', 'right.ts', '--steps', '500')
+  expect(first.stdout).toMatch(/^Result +passed: no violation found$[^]*Extended search/m)
+  const [, flags = ''] = /^Repeat +with (.*)/m.exec(first.stdout) ?? []
+  expect(await challenge('tx-tcc-try', 'right.ts', ...flags.split(' '))).toEqual(first)
+})
+
+test('the first answer comes before a minute of searching, and Ctrl-C is no pass', async () => {
+  await writeFile(join(cwd, 'right.ts'), solution)
+  const { child, finished } = startLockstep(['challenge', 'tx-tcc-try', 'right.ts'], { cwd })
+  await once(child.stderr ?? child, 'data')
+  child.kill('SIGINT')
+  expect(await finished).toMatchObject({
+    code: 130,
+    stdout: '',
+    stderr: expect.stringMatching(/^No violation found so far.* 60 s.*\nCancelled/),
+  })
 })
 
 test.for([
@@ -48,10 +81,8 @@ test.for([
   ],
   ['an exit', 'process.exit(0)', /stopped responding/],
 ] as const)('%s is no pass', async ([, code, said]) => {
-  const solution =
-    'export const onTry = (state) => ({ none: "run", tried: "repeat" })[state] ?? "refuse"'
   await writeFile(join(cwd, 'answer.ts'), `${code}\n${solution}`)
-  const { code: exit, stdout } = await challenge('tx-tcc-try', 'answer.ts')
+  const { code: exit, stdout } = await challenge('tx-tcc-try', 'answer.ts', '--seconds', '0')
   expect([exit, stdout]).toEqual([1, expect.stringMatching(said)])
 })
 
@@ -65,7 +96,8 @@ test("the manual's file of a teacher grades answers, and a wrong one says what i
       `export const hasWon = (votes, voters) => votes ${comparison} voters / 2`,
     )
     return JSON.parse(
-      (await challenge('quorum', 'mine.ts', '--from', 'teacher.ts', '--json')).stdout,
+      (await challenge('quorum', 'mine.ts', '--from', 'teacher.ts', '--json', '--seconds', '0'))
+        .stdout,
     )
   }
   expect(await resultOf('>')).toMatchObject({ result: 'passed' })

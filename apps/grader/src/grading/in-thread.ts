@@ -1,7 +1,8 @@
 import { Worker } from 'node:worker_threads'
 import { programAt } from '../modules.ts'
 import type { RelayEnd } from '../stepped/relay.ts'
-import { type Report, noResultReport } from './report.ts'
+import type { GraderMessage } from './report-schema.ts'
+import { type Budget, type Progress, type Report, noResultReport } from './report.ts'
 import { Watchdog } from './watchdog.ts'
 
 /** A submission to grade. */
@@ -12,10 +13,14 @@ export interface GradingRequest {
   readonly firstSeed: number
   /** The file of a teacher's challenges. */
   readonly from?: string | undefined
+  /** The limits of the extended search, which follows if all other stages pass. By default there is none. */
+  readonly budget?: Budget | undefined
+  /** Called as grading advances. The stage `extended` means no violation so far, and `shrinking` that one was found. */
+  readonly onProgress?: ((progress: Progress) => void) | undefined
 }
 
 /** The worker's input. `answer` is source code, or a relay to an external program. */
-export interface ThreadData extends Omit<GradingRequest, 'code'> {
+export interface ThreadData extends Omit<GradingRequest, 'code' | 'onProgress'> {
   readonly answer: string | RelayEnd
 }
 
@@ -35,7 +40,10 @@ export async function gradeInThread({ code, ...rest }: GradingRequest): Promise<
 }
 
 /** Runs the grading worker. If `failed` rejects, terminates the worker and rejects too. */
-export async function inThread(request: ThreadData, failed?: Promise<never>): Promise<Report> {
+export async function inThread(
+  { onProgress, ...request }: ThreadData & Pick<GradingRequest, 'onProgress'>,
+  failed?: Promise<never>,
+): Promise<Report> {
   const { file, nodeArgs } = programAt(new URL('./thread.ts', import.meta.url))
   const worker = new Worker(file, {
     workerData: request,
@@ -50,15 +58,21 @@ export async function inThread(request: ThreadData, failed?: Promise<never>): Pr
       const giveUp = (why: 'silent' | 'too-slow'): void =>
         resolve(noResultReport(why, request.firstSeed))
       // The first message signals that the labs have loaded. No submitted code runs before it.
-      worker.on('message', (report: Report | undefined) => {
-        if (report !== undefined) resolve(report)
+      worker.on('message', (message: GraderMessage) => {
+        if ('report' in message) return resolve(message.report)
         watchdog ??= new Watchdog(giveUp, cpuSeconds)
-        watchdog.feed()
+        watchdog.feed(message.progress)
+        try {
+          onProgress?.(message.progress)
+        } catch (error) {
+          reject(error)
+        }
       })
       worker.on('error', (error) => (watchdog === undefined ? reject(error) : giveUp('silent')))
       worker.on('exit', () => giveUp('silent'))
     })
   } finally {
+    worker.removeAllListeners('message')
     watchdog?.stop()
     await worker.terminate()
   }

@@ -2,3 +2,4 @@
 export { Program } from '../answer/program.ts'
 export { challenges } from '../catalogue.ts'
 export { grade } from './grade.ts'
+export { heartbeat } from './heartbeat.ts'

@@ -12,6 +12,8 @@ const { listOf, text, name, count, index, time, speech, verdict, operation, chan
 export const { factSchema } = record
 const optional = v.exactOptional
 const number = v.number()
+/** For numbers that size nothing, such as the millions of steps of a search. */
+const large = between(0, Number.MAX_SAFE_INTEGER)
 const flag = optional(v.boolean())
 
 export const recordingSchema = v.pipe(
@@ -43,17 +45,15 @@ export const recordingSchema = v.pipe(
 
 const { nodesMax, writesMax, messagesMax } = stateLimits
 const nodeIds = listOf(name, nodesMax)
-/** A scenario may delay a message for longer than a recording may last. */
-const moment = between(0, Number.MAX_SAFE_INTEGER)
 const nodeState = v.object({
   id: name,
   isDown: v.boolean(),
   stored: listOf(
-    v.object({ at: moment, name, value: text, status: v.picklist(writeStatuses) }),
+    v.object({ at: large, name, value: text, status: v.picklist(writeStatuses) }),
     writesMax,
   ),
   sent: listOf(
-    v.object({ at: moment, message: text, to: nodeIds, undelivered: nodeIds }),
+    v.object({ at: large, message: text, to: nodeIds, undelivered: nodeIds }),
     messagesMax,
   ),
   omitted: v.object({ writes: count, messages: count }),
@@ -70,9 +70,9 @@ export const reportSchema = v.object({
     firstSeed: number,
     extended: optional(
       v.object({
-        runs: count,
-        steps: count,
-        faults: v.pipe(v.record(name, count), v.maxEntries(64)),
+        runs: large,
+        steps: large,
+        faults: v.pipe(v.record(name, large), v.maxEntries(64)),
       }),
     ),
   }),
@@ -80,7 +80,7 @@ export const reportSchema = v.object({
   note: optional(v.object({ fact: factSchema, line: optional(count), step: optional(count) })),
   why: optional(v.object({ en: text, zh: optional(text) })),
   state: optional(
-    v.object({ at: moment, reply: optional(factSchema), nodes: listOf(nodeState, nodesMax) }),
+    v.object({ at: large, reply: optional(factSchema), nodes: listOf(nodeState, nodesMax) }),
   ),
   verdict: optional(verdict),
   isFoundBySearch: flag,

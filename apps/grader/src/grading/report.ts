@@ -35,6 +35,9 @@ export interface Budget {
   readonly stepsMax?: number
 }
 
+/** How long the page and the command search before a challenge is passed. */
+export const searchSeconds = 60
+
 /** What the extended search has tried. */
 export interface ExtendedCoverage {
   readonly runs: number

@@ -95,6 +95,7 @@ export class Runner {
   }
 
   async shrunk(scenario: Scenario): Promise<Scenario> {
+    this.#onProgress({ stage: 'shrinking', done: 0, of: shrinkRunsMax })
     const shrunk = await shrink(this.#lab({ scenario }), scenario, {
       ...this.#verdictOnly,
       runsMax: shrinkRunsMax,

@@ -1,5 +1,8 @@
-/** A healthy grader sends a heartbeat every few milliseconds of work. */
+import type { Progress } from './report.ts'
+
+/** A healthy grader sends several heartbeats a second. */
 const silentSecondsMax = 8
+/** The extended search does not count, because it has a budget of its own. */
 const secondsMax = 600
 /** A blocked grader uses no CPU, so each tick counts as at least this fraction of a second. */
 const shareMin = 0.1
@@ -12,6 +15,7 @@ export class Watchdog {
   readonly #ticking: ReturnType<typeof setInterval>
   #silentSeconds = 0
   #seconds = 0
+  #isExtended = false
 
   constructor(alarm: (why: 'silent' | 'too-slow') => void, cpuSeconds?: () => number) {
     let before = cpuSeconds?.() ?? 0
@@ -20,14 +24,15 @@ export class Watchdog {
       const share = Math.min(1, Math.max(shareMin, now - before))
       before = now
       this.#silentSeconds += share
-      this.#seconds += share
+      if (!this.#isExtended) this.#seconds += share
       if (this.#silentSeconds >= silentSecondsMax) alarm('silent')
       else if (this.#seconds >= secondsMax) alarm('too-slow')
     }, 1000)
   }
 
   /** Records a heartbeat. */
-  feed(): void {
+  feed({ stage }: Progress): void {
+    this.#isExtended = stage === 'extended'
     this.#silentSeconds = 0
   }
 

@@ -58,9 +58,13 @@ export const challenge = {
     inputs: 'Inputs…',
     search: 'Systematic search…',
     seeds: 'Fresh seeds…',
-    extended: 'No failure so far. The search goes on…',
+    extended: 'Extended search…',
     shrinking: 'Shrinking…',
   },
+  untilPassed: (seconds: number) =>
+    `The challenge is passed if ${counted(seconds, 'second')} of searching find none. Editing the code or leaving this page cancels the search.`,
+  noViolation: 'No violation found.',
+  repeat: 'To repeat it:',
   unavailable: 'The sandbox could not start. Check your connection and try again.',
   results: {
     passed: 'Passed',
@@ -82,6 +86,7 @@ export const challenge = {
   byScenario: 'Found by a stored scenario.',
   byGenerated: 'Found by a scenario that was generated from the runs of your code.',
   bySearch: 'Found by a systematic search, so no run that it tries fails in fewer rounds.',
+  byExtended: 'Found by the extended search.',
   byInput: 'Found in the table of inputs. None of the runs that were tried makes this call.',
   byCall: 'The run below makes this call, although no checker saw any damage in it.',
   notSearched: 'There was no systematic search, because these nodes never fall quiet.',

@@ -57,9 +57,13 @@ export const challengeZh: typeof challenge = {
     inputs: '输入表…',
     search: '系统性搜索…',
     seeds: '新的种子…',
-    extended: '目前没有发现问题，搜索仍在继续…',
+    extended: '扩展搜索…',
     shrinking: '正在精简…',
   },
+  untilPassed: (seconds) =>
+    `搜索 ${count.format(seconds)} 秒后仍未发现违例，才算通过。修改代码或离开本页会取消搜索。`,
+  noViolation: '未发现违例。',
+  repeat: '复现命令：',
   unavailable: '沙箱无法启动。请检查网络连接，然后重试。',
   results: {
     passed: '通过',
@@ -81,6 +85,7 @@ export const challengeZh: typeof challenge = {
   byScenario: '由预设场景发现。',
   byGenerated: '由自动生成的场景发现，该场景是根据你的代码的运行过程生成的。',
   bySearch: '由系统性搜索发现，在搜索范围内，这是轮数最少的出错运行。',
+  byExtended: '由扩展搜索发现。',
   byInput: '在输入表中发现。已尝试的运行都没有发生这次调用。',
   byCall: '下面的运行中发生了这次调用，只是检查器在这次运行里没有发现错误。',
   notSearched: '这些节点的消息往来始终不停，因此没有进行系统性搜索。',

@@ -15,6 +15,16 @@ async function graded(page: Page): Promise<string> {
   return (await page.getByTestId('graded').getAttribute('data-result')) ?? ''
 }
 
+/** Replaces the minute that the page asks of its sandbox by a few steps. */
+async function shortenSearch(page: Page): Promise<void> {
+  await page.evaluate(`{
+    const post = MessagePort.prototype.postMessage
+    MessagePort.prototype.postMessage = function (data, ...rest) {
+      post.call(this, data?.budget?.timeMs === 60000 ? { ...data, budget: { stepsMax: 500 } } : data, ...rest)
+    }
+  }; undefined`)
+}
+
 /** Types over the one line of a starter that returns. */
 async function typeRule(page: Page, text: string): Promise<void> {
   await page.locator('.cm-line', { hasText: '  return ' }).click()
@@ -51,7 +61,12 @@ describe.skipIf(!findChromium()).for([
     await page.getByTestId('telling').getByText('n1 hears that n3 has entry 4 on disk').waitFor()
 
     await typeRule(page, 'return copies > leader.voters / 2 && entry.term === leader.term')
+    await shortenSearch(page)
     expect(await graded(page)).toBe('passed')
+    await page
+      .getByTestId('coverage')
+      .getByText(/--seed \d+ --steps \d+/)
+      .waitFor()
     await page.getByText('That is evidence, not a proof').waitFor()
     await page.waitForURL(/challenge=raft-commit/)
     await page.reload()
@@ -135,6 +150,38 @@ describe.skipIf(!findChromium())('the challenges', () => {
     await expect.poll(() => codeOf(page)).toContain('  return true // 真')
     expect(await graded(page)).toBe('unsafe')
     await page.getByTestId('graded').getByText('被售出了两次').waitFor()
+    await page.close()
+  })
+
+  test('are not passed by a search that is cancelled, edited or left', async () => {
+    const { page, errors } = await site.open('?challenge=lock-fence')
+    await page.getByTestId('solution').click()
+    await page.getByTestId('keep-code').click()
+    const search = async (): Promise<void> => {
+      await page.getByTestId('try').click()
+      await page.locator('[data-interim="searching"] progress').waitFor()
+    }
+    await search()
+    await page.getByRole('button', { name: 'Cancel' }).click()
+    await page.locator('[data-interim="cancelled"]').waitFor()
+    await search()
+    await page.locator('.cm-content').press('Space')
+    await page.locator('[data-interim="cancelled"]').waitFor()
+    await search()
+    await page.getByTestId('nav-challenges').click()
+    await page.getByText(/^0 of \d+ passed/).waitFor()
+    expect([await page.locator('iframe').count(), errors]).toEqual([0, []])
+    await page.close()
+  })
+
+  test("show what a protocol's nodes had stored, as text", async () => {
+    const code =
+      "export const node = (self) => self.on('Next', () => (self.durable('id', '').set('<b>1</b>'), 1))"
+    const { page } = await site.open(`?challenge=unique-ids#${encodeLink({ code })}`)
+    expect(await graded(page)).toBe('unsafe')
+    expect(await page.getByTestId('node-states').textContent()).toContain(
+      "Not yet synced: id = '<b>1</b>'",
+    )
     await page.close()
   })
 

@@ -1,4 +1,4 @@
-import type { Progress } from '@lockstep/grader/internal'
+import { type Progress, searchSeconds } from '@lockstep/grader/internal'
 import { type Accessor, createSignal, onCleanup } from 'solid-js'
 import { type GradingResult, Sandbox } from './sandbox/sandbox.ts'
 
@@ -13,6 +13,8 @@ export interface Attempts {
   readonly last: Accessor<Attempt | undefined>
   /** Whether the grader failed to start for the last attempt. */
   readonly isUnavailable: Accessor<boolean>
+  /** Whether the last attempt was stopped before its result. */
+  readonly isCancelled: Accessor<boolean>
   run(code: string): Promise<Attempt | undefined>
   stop(): void
 }
@@ -23,10 +25,13 @@ export function createAttempts(id: string): Attempts {
   const [progress, setProgress] = createSignal<readonly Progress[]>([])
   const [last, setLast] = createSignal<Attempt>()
   const [isUnavailable, setUnavailable] = createSignal(false)
+  const [isCancelled, setCancelled] = createSignal(false)
   let spare: Sandbox | undefined = new Sandbox()
   let isDisposed = false
   const stop = (): void => {
+    if (running() === undefined) return
     running()?.end()
+    setCancelled(true)
     setRunning(undefined)
     setProgress([])
   }
@@ -41,9 +46,12 @@ export function createAttempts(id: string): Attempts {
     spare = undefined
     setRunning(sandbox)
     setLast(undefined)
+    setProgress([])
     setUnavailable(false)
+    setCancelled(false)
     const [firstSeed = 0] = crypto.getRandomValues(new Uint32Array(1))
-    const graded = await sandbox.grade({ id, code, firstSeed }, (now) =>
+    const budget = { timeMs: searchSeconds * 1_000 }
+    const graded = await sandbox.grade({ id, code, firstSeed, budget }, (now) =>
       setProgress((before) => [...before.filter(({ stage }) => stage !== now.stage), now]),
     )
     if (isDisposed || running() !== sandbox) return undefined
@@ -53,5 +61,13 @@ export function createAttempts(id: string): Attempts {
     spare = new Sandbox()
     return setLast({ ...graded, code })
   }
-  return { isRunning: () => running() !== undefined, progress, last, isUnavailable, run, stop }
+  return {
+    isRunning: () => running() !== undefined,
+    progress,
+    last,
+    isUnavailable,
+    isCancelled,
+    run,
+    stop,
+  }
 }

@@ -1,8 +1,10 @@
 import {
   type ChallengeCard,
+  coverageText,
   noteSentences,
   type Progress,
   type Report,
+  repeatFlagsOf,
   sayNote,
 } from '@lockstep/grader/internal'
 import { Speaker } from '@lockstep/sim'
@@ -11,6 +13,7 @@ import { challengeTexts } from '../app/challenge-texts.ts'
 import { language, translate } from '../texts.ts'
 import type { Attempt } from './attempts.ts'
 import { NodeStates } from './node-states.tsx'
+import { fileNameOf } from './source.ts'
 import { Timeline } from './timeline.tsx'
 import { wordsOf } from '../app/challenge-words.ts'
 
@@ -26,6 +29,7 @@ export function ProgressStrip(props: {
       report?.verdict !== undefined &&
       report.isFoundBySearch !== true &&
       report.isGenerated !== true &&
+      report.tried.extended === undefined &&
       (stage === 'seeds') === (report.found !== undefined)
     return Array.from({ length: Math.min(of, 200) }, (_, at) => {
       if (isFailed && at === done - 1) return 'failed'
@@ -64,6 +68,9 @@ export function Outcome(props: {
   return (
     <div class="graded" data-testid="graded" data-result={report().result}>
       <h2>{challengeTexts.results[report().result]}</h2>
+      <Show when={report().result === 'passed'}>
+        <p>{challengeTexts.noViolation}</p>
+      </Show>
       <Show when={goal()}>{(line) => <p>{challengeTexts.missed(line())}</p>}</Show>
       <Show when={verdictOf(report())}>{(line) => <p>{challengeTexts.stop(line())}</p>}</Show>
       {/* The editor shows a note that has a line, for as long as the code is the same. */}
@@ -73,6 +80,14 @@ export function Outcome(props: {
         {originOf(report())} {props.attempt.isPictureLost === true && challengeTexts.noPicture}{' '}
         {props.isStale && challengeTexts.stale}
       </p>
+      <Show when={report().tried.extended}>
+        {(extended) => (
+          <p class="hint" data-testid="coverage">
+            {challengeTexts.stop(coverageText(extended(), language()))} {challengeTexts.repeat}{' '}
+            <code>{`lockstep challenge ${props.card.id} ${fileNameOf(props.card)} ${repeatFlagsOf(report())}`}</code>
+          </p>
+        )}
+      </Show>
       <Timeline report={report()} />
       <NodeStates state={report().state} />
       <Show when={report().output.length > 0}>
@@ -102,6 +117,7 @@ function originOf(report: Report): string {
       challengeTexts.tried(tried) + (tried.states === 0 ? ` ${challengeTexts.notSearched}` : '')
     )
   }
+  if (tried.extended !== undefined) return challengeTexts.byExtended
   if (isFoundBySearch === true) return challengeTexts.bySearch
   if (found !== undefined)
     return challengeTexts.bySeed(found.seed, found.steps, recording?.steps ?? found.steps)

@@ -44,6 +44,11 @@ export function createSource(card: ChallengeCard): Source {
   }
 }
 
+/** The name under which the code is downloaded. */
+export function fileNameOf({ id }: ChallengeCard): string {
+  return id === 'blank' ? 'my-protocol.ts' : `${id}.ts`
+}
+
 function codeIn(link: string | undefined): string | undefined {
   try {
     const data = link === undefined ? undefined : decodeLink(link)

@@ -1,5 +1,5 @@
 import { type ChallengeCard, sayNote, starterOf } from '@lockstep/grader/internal'
-import { createMemo, ErrorBoundary, type JSX, onCleanup, Show } from 'solid-js'
+import { createEffect, createMemo, ErrorBoundary, type JSX, on, onCleanup, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { saveFile } from '../browser-storage/save-file.ts'
 import { challengeTexts } from '../app/challenge-texts.ts'
@@ -8,9 +8,10 @@ import { language } from '../texts.ts'
 import { type Attempts, createAttempts } from './attempts.ts'
 import type { LineNote } from './editor-theme.ts'
 import { Editor } from './editor.tsx'
+import { Interim } from './interim.tsx'
 import { Outcome, ProgressStrip } from './outcome.tsx'
 import { Replay } from './replay.tsx'
-import { createSource, type Source } from './source.ts'
+import { createSource, fileNameOf, type Source } from './source.ts'
 import { Task } from './task.tsx'
 import { passKey } from '../app/challenge-words.ts'
 
@@ -23,6 +24,8 @@ export function Workspace(props: { card: ChallengeCard }): JSX.Element {
   view.setChallengeArea(card.area === 'protocols' ? undefined : card.area)
   view.setPicture(undefined)
   onCleanup(() => view.setChallengeArea(undefined))
+  // A search of other code than the editor shows must not end in a pass.
+  createEffect(on(createMemo(source.code), () => attempts.stop(), { defer: true }))
   const current = createMemo(() =>
     attempts.last()?.code === source.code() ? attempts.last() : undefined,
   )
@@ -56,6 +59,7 @@ export function Workspace(props: { card: ChallengeCard }): JSX.Element {
         </div>
         <Controls attempts={attempts} onRun={() => void run()} />
         <div aria-live="polite">
+          <Interim attempts={attempts} />
           <Show when={attempts.last()}>
             {(attempt) => (
               <Outcome card={card} attempt={attempt()} isStale={current() === undefined} />
@@ -83,7 +87,7 @@ export function Workspace(props: { card: ChallengeCard }): JSX.Element {
 /** The editor's toolbar: the code's origin and its actions. */
 function EditorToolbar(props: { card: ChallengeCard; source: Source }): JSX.Element {
   const { card, source } = props
-  const file = card.id === 'blank' ? 'my-protocol.ts' : `${card.id}.ts`
+  const file = fileNameOf(card)
   const keep = (): void => {
     source.draft.set(source.code())
     source.showDraft()

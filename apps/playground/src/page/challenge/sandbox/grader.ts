@@ -1,9 +1,12 @@
 /** The sandbox's worker. It receives a port, and grades the submission sent on it. */
 import type { GraderMessage } from '@lockstep/grader/internal'
-import { challenges, grade, Program } from '@lockstep/grader/internal/grading'
+import { challenges, grade, heartbeat, Program } from '@lockstep/grader/internal/grading'
 import type { Submission } from './sandbox.ts'
 
-async function serve(port: MessagePort, { id, code, firstSeed }: Submission): Promise<void> {
+async function serve(
+  port: MessagePort,
+  { id, code, firstSeed, budget }: Submission,
+): Promise<void> {
   const send = (message: GraderMessage): void => port.postMessage(JSON.stringify(message))
   const challenge = challenges.find((one) => one.id === id)
   if (challenge === undefined) throw new RangeError(`There is no challenge called '${id}'.`)
@@ -12,7 +15,8 @@ async function serve(port: MessagePort, { id, code, firstSeed }: Submission): Pr
     event.preventDefault()
     program.rejected(event.reason)
   })
-  send({ report: await grade(challenge, program, firstSeed, (progress) => send({ progress })) })
+  const onProgress = heartbeat((progress) => send({ progress }))
+  send({ report: await grade(challenge, program, firstSeed, onProgress, budget) })
 }
 
 addEventListener(

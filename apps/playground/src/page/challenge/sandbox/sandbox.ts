@@ -1,4 +1,5 @@
 import {
+  type Budget,
   type GraderMessage,
   noResultReport,
   type Progress,
@@ -12,12 +13,13 @@ export interface Submission {
   readonly id: string
   readonly code: string
   readonly firstSeed: number
+  readonly budget: Budget
 }
 
 export type GradingResult = Extract<GraderMessage, { readonly report: unknown }>
 
 const startMsMax = 60_000
-/** A grader sends one message per run, plus a few thousand heartbeats. */
+/** A grader sends a few thousand messages, however many runs it makes. */
 const messagesMax = 50_000
 
 let graderText: string | undefined
@@ -65,11 +67,13 @@ export class Sandbox {
         watchdog = new Watchdog(giveUp)
         this.#shutdown.signal.addEventListener('abort', () => resolve(undefined))
         this.#channel.port1.onmessage = ({ data }) => {
-          watchdog?.feed()
           const message = ++messages > messagesMax ? undefined : readGraderMessage(data)
           if (message === undefined) giveUp('unreadable')
           else if ('report' in message) resolve(message)
-          else onProgress(message.progress)
+          else {
+            watchdog?.feed(message.progress)
+            onProgress(message.progress)
+          }
         }
         this.#channel.port1.postMessage(submission)
       })
