@@ -61,8 +61,8 @@ export const challengeZh: typeof challenge = {
     shrinking: '正在精简…',
   },
   untilPassed: (seconds) =>
-    `搜索 ${count.format(seconds)} 秒后仍未发现违例，才算通过。修改代码或离开本页会取消搜索。`,
-  noViolation: '未发现违例。',
+    `搜索 ${count.format(seconds)} 秒后仍未发现违规，才算通过。修改代码或离开本页会取消搜索。`,
+  noViolation: '未发现违规。',
   repeat: '复现命令：',
   unavailable: '沙箱无法启动。请检查网络连接，然后重试。',
   results: {
