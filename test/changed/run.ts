@@ -42,7 +42,7 @@ const atRoot = read('test/**/*.test.ts').map(({ path }) => path)
 npm('exec', '--', 'vitest', 'run', ...filters, ...atRoot)
 const services = [...filters, ...(isRepository ? atRoot : [])]
 if (services.length > 0) npm('run', 'test:services', '--', '--passWithNoTests', ...services)
-const isPage = files.some((file) => file.startsWith('apps/playground/'))
+const isPage = files.some((file) => /^apps\/(playground|grader\/src)\//.test(file))
 if (isPage) npm('run', 'test:browser')
 
 // These take minutes, and nearly every package reaches them.
