@@ -1,5 +1,6 @@
 /** Schemas for reports from the sandbox or a file. They are untrusted, so every field and size is validated. */
 import * as v from 'valibot'
+import { stateLimits, writeStatuses } from './cluster-state.ts'
 import { between, recordSchemas, rowsMax } from './record-schema.ts'
 import type { Recording } from './recording.ts'
 import { type Progress, type Report, results, stages } from './report.ts'
@@ -11,6 +12,8 @@ const { listOf, text, name, count, index, time, speech, verdict, operation, chan
 export const { factSchema } = record
 const optional = v.exactOptional
 const number = v.number()
+/** For numbers that size nothing, such as the millions of steps of a search. */
+const large = between(0, Number.MAX_SAFE_INTEGER)
 const flag = optional(v.boolean())
 
 export const recordingSchema = v.pipe(
@@ -40,6 +43,22 @@ export const recordingSchema = v.pipe(
   ),
 )
 
+const { nodesMax, writesMax, messagesMax } = stateLimits
+const nodeIds = listOf(name, nodesMax)
+const nodeState = v.object({
+  id: name,
+  isDown: v.boolean(),
+  stored: listOf(
+    v.object({ at: large, name, value: text, status: v.picklist(writeStatuses) }),
+    writesMax,
+  ),
+  sent: listOf(
+    v.object({ at: large, message: text, to: nodeIds, undelivered: nodeIds }),
+    messagesMax,
+  ),
+  omitted: v.object({ writes: count, messages: count }),
+})
+
 export const reportSchema = v.object({
   result: v.picklist(results),
   tried: v.object({
@@ -51,15 +70,18 @@ export const reportSchema = v.object({
     firstSeed: number,
     extended: optional(
       v.object({
-        runs: count,
-        steps: count,
-        faults: v.pipe(v.record(name, count), v.maxEntries(64)),
+        runs: large,
+        steps: large,
+        faults: v.pipe(v.record(name, large), v.maxEntries(64)),
       }),
     ),
   }),
   goal: optional(name),
   note: optional(v.object({ fact: factSchema, line: optional(count), step: optional(count) })),
   why: optional(v.object({ en: text, zh: optional(text) })),
+  state: optional(
+    v.object({ at: large, reply: optional(factSchema), nodes: listOf(nodeState, nodesMax) }),
+  ),
   verdict: optional(verdict),
   isFoundBySearch: flag,
   isGenerated: flag,

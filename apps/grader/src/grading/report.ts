@@ -1,6 +1,7 @@
 import type { Verdict } from '@lockstep/process'
 import type { Note } from '../answer/program.ts'
 import type { Bilingual } from '../card.ts'
+import type { ClusterState } from './cluster-state.ts'
 import type { Recording } from './recording.ts'
 
 /**
@@ -33,6 +34,9 @@ export interface Budget {
   /** A report's `firstSeed` and `extended.steps` repeat its search exactly. */
   readonly stepsMax?: number
 }
+
+/** How long the page and the command search before a challenge is passed. */
+export const searchSeconds = 60
 
 /** What the extended search has tried. */
 export interface ExtendedCoverage {
@@ -70,6 +74,8 @@ export interface Report {
   readonly note?: Note & { readonly step?: number }
   /** Why the call is wrong, or which fault of the run the failure depends on. */
   readonly why?: Bilingual
+  /** What each node of an unsafe protocol had stored and sent at the wrong reply. */
+  readonly state?: ClusterState
   /** The checker's verdict on the failing run. A run in which a wrong call did no damage has none. */
   readonly verdict?: Verdict
   /** The seed of the failing run, and its steps before it was shrunk. Stored scenarios have none. */
