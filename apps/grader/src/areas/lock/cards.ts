@@ -82,7 +82,7 @@ export function heldUntil(askedAt: number, answeredAt: number, ttl: number): num
       summary: 'Compute when a holder must stop trusting its lock.',
       task: [
         'A client asks Redis for a lock that lasts `ttl` milliseconds, and some time later hears that it has it. Redis starts counting when it grants the lock.',
-        'Until when may the client use the lock, by its own clock? The clock of Redis may run up to 1 % faster.',
+        'Until when may the client use the lock, by its own clock? The clock of Redis may run up to 1 % faster, and `ttl` is at least 150.',
       ],
       goals: {
         exclusive: 'Two clients never hold the lock at once',
@@ -104,7 +104,7 @@ export function heldUntil(askedAt: number, answeredAt: number, ttl: number): num
       summary: '算出持锁者从何时起不能再相信自己的锁。',
       task: [
         '客户端向 Redis 申请一把存活 `ttl` 毫秒的锁，过一段时间才得知申请成功。Redis 从授予锁的那一刻开始计时。',
-        '按客户端自己的时钟，它可以把锁用到什么时候？Redis 的时钟最多可能快 1 %。',
+        '按客户端自己的时钟，它可以把锁用到什么时候？Redis 的时钟最多可能快 1 %，`ttl` 至少是 150。',
       ],
       goals: {
         exclusive: '两个客户端不会同时持有锁',

@@ -1,5 +1,5 @@
 import type { ChallengeCard } from '../../../card.ts'
-import { nodeCode, protocolDefaults } from './node-code.ts'
+import { nodeCode, protocolDefaults, runLimits } from './node-code.ts'
 
 const broadcastStarter = nodeCode(`
   const delivered: string[] = []
@@ -43,6 +43,8 @@ export const reliableBroadcast: ChallengeCard = {
       task: [
         'A client sends `Broadcast` with a value to one of three nodes, until that node replies. `Read` returns the values that a node has delivered, in any order.',
         'Messages get lost, links are cut, and nodes crash and restart. Three seconds after the faults end, every node is read.',
+        'The values are distinct strings of any kind, and hundreds may come at once. A node that is cut off must answer within 1 s. Once the faults end, every request must be answered within 4 s. Safety must not depend on when a timer fires.',
+        runLimits.en,
       ],
       goals: {
         delivered: 'Every node gets every acknowledged value',
@@ -65,6 +67,8 @@ export const reliableBroadcast: ChallengeCard = {
       task: [
         '客户端向三个节点之一发送带有一个值的 `Broadcast`，直到该节点响应。`Read` 返回节点已交付的值，顺序不限。',
         '消息会丢失，链路会中断，节点会崩溃并重启。故障结束三秒后，会读取每个节点。',
+        '各个值是互不相同的任意字符串，可能同时到来几百个。与其他节点失联的节点必须在 1 秒内响应。故障结束后，每个请求必须在 4 秒内得到响应。安全性不能依赖定时器何时触发。',
+        runLimits.zh,
       ],
       goals: {
         delivered: '每个节点都得到每个已确认的值',
@@ -128,6 +132,8 @@ export const growOnlyCounter: ChallengeCard = {
       task: [
         'Three nodes share a counter. `Add` increases it by `amount`, and `Read` returns it. A client’s request arrives at most once.',
         'Messages between nodes get lost, duplicated and reordered, and nodes crash. A read may be stale, but three seconds after the faults end all nodes must agree.',
+        'An amount is an integer from 1 to a million, and hundreds may come at once. A node that is cut off must answer within 1 s. Once the faults end, every request must be answered within 1.5 s. Safety must not depend on when a timer fires.',
+        runLimits.en,
       ],
       goals: {
         bounds: 'A read includes its own node’s additions, and counts none twice',
@@ -150,6 +156,8 @@ export const growOnlyCounter: ChallengeCard = {
       task: [
         '三个节点共享一个计数器。`Add` 把它增加 `amount`，`Read` 返回它的值。客户端的请求最多到达一次。',
         '节点之间的消息会丢失、重复和乱序，节点会崩溃。读到的值可以是旧的，但故障结束三秒后所有节点必须一致。',
+        '增量是 1 到一百万之间的整数，可能同时到来几百个。与其他节点失联的节点必须在 1 秒内响应。故障结束后，每个请求必须在 1.5 秒内得到响应。安全性不能依赖定时器何时触发。',
+        runLimits.zh,
       ],
       goals: {
         bounds: '读到的值包含本节点的增量，且没有重复计数',
@@ -213,6 +221,8 @@ export const causalDelivery: ChallengeCard = {
       task: [
         'Clients post values to three nodes with `Broadcast`, and repeat a request until it is acknowledged. `Read` returns a node’s values in the order of their delivery.',
         'The causes of a value are all that its node had acknowledged or delivered before. Messages get lost, duplicated and reordered, but no node crashes.',
+        'The values are distinct strings of any kind, and hundreds may come at once. A node that is cut off must answer within 1 s. Once the faults end, every request must be answered within 4 s. Three seconds after the faults end, every node must have every value. Safety must not depend on when a timer fires.',
+        runLimits.en,
       ],
       goals: {
         causal: 'Every value is delivered after its causes, and the order never changes',
@@ -234,6 +244,8 @@ export const causalDelivery: ChallengeCard = {
       task: [
         '客户端用 `Broadcast` 向三个节点发布值，并不断重发直到得到确认。`Read` 按交付顺序返回节点的值。',
         '一个值的原因，是它所在的节点在此之前确认或交付过的所有值。消息会丢失、重复和乱序，但节点不会崩溃。',
+        '各个值是互不相同的任意字符串，可能同时到来几百个。与其他节点失联的节点必须在 1 秒内响应。故障结束后，每个请求必须在 4 秒内得到响应。故障结束三秒后，每个节点必须已得到每个值。安全性不能依赖定时器何时触发。',
+        runLimits.zh,
       ],
       goals: {
         causal: '每个值都在它的原因之后交付，且顺序不再改变',

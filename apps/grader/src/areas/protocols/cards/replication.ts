@@ -1,5 +1,5 @@
 import type { ChallengeCard } from '../../../card.ts'
-import { nodeCode, protocolDefaults } from './node-code.ts'
+import { nodeCode, protocolDefaults, runLimits } from './node-code.ts'
 
 const registerGoals = [
   { id: 'linearizable', is: 'safety' },
@@ -62,6 +62,8 @@ export const primaryBackup: ChallengeCard = {
       task: [
         'Two nodes keep a register that starts at 0. In view 1, n1 is the primary and n2 its backup. When the given view service loses touch with one of them, it sends view 2, in which the other one is the primary without a backup.',
         "Answer `Write` and `Read`, or return `'not-primary'`. A client’s request arrives at most once. Links fail and nodes pause, but none crashes.",
+        'The values are any 32-bit integers, and may recur. The primary of view 2 must take over within 0.8 s, and then answer within 0.5 s. Once the faults end, every request must be answered within 2.5 s.',
+        runLimits.en,
       ],
       goals: {
         linearizable: 'Reads and writes are linearizable',
@@ -83,6 +85,8 @@ export const primaryBackup: ChallengeCard = {
       task: [
         '两个节点维护一个初值为 0 的寄存器。在视图 1 中，n1 是主节点，n2 是备节点。现成的视图服务与其中一个失联后会发出视图 2：另一个节点成为主节点，没有备节点。',
         "请响应 `Write` 和 `Read`，或返回 `'not-primary'`。客户端的请求最多到达一次。链路会出故障，节点会停顿，但不会崩溃。",
+        '写入的值是任意的 32 位整数，可以重复。视图 2 的主节点必须在 0.8 秒内接管，之后在 0.5 秒内响应。故障结束后，每个请求必须在 2.5 秒内得到响应。',
+        runLimits.zh,
       ],
       goals: {
         linearizable: '读写满足线性一致性',
@@ -150,6 +154,8 @@ export const abd: ChallengeCard = {
       task: [
         'Three to five nodes keep a register that starts at 0. Clients send `Write` and `Read` to any node, and a request arrives at most once.',
         'There is no leader. Nodes crash, and messages get lost, duplicated and reordered. The algorithm is named after Attiya, Bar-Noy and Dolev.',
+        'The values are any 32-bit integers, and may recur. While a minority is down, a node must answer within 0.9 s. Once the faults end, every request must be answered within 1.5 s.',
+        runLimits.en,
       ],
       goals: {
         linearizable: 'Reads and writes are linearizable',
@@ -170,6 +176,8 @@ export const abd: ChallengeCard = {
       task: [
         '三到五个节点维护一个初值为 0 的寄存器。客户端把 `Write` 和 `Read` 发给任意节点，请求最多到达一次。',
         '这里没有 Leader。节点会崩溃，消息会丢失、重复和乱序。该算法以 Attiya、Bar-Noy 和 Dolev 三人命名。',
+        '写入的值是任意的 32 位整数，可以重复。少数节点宕机时，节点必须在 0.9 秒内响应。故障结束后，每个请求必须在 1.5 秒内得到响应。',
+        runLimits.zh,
       ],
       goals: { linearizable: '读写满足线性一致性', available: '少数节点宕机时操作仍能成功' },
       comment: ['每个节点每次启动都会执行这个函数。'],
@@ -243,6 +251,8 @@ export const paxos: ChallengeCard = {
       task: [
         'Clients send `Propose` with a value to any of three to five nodes, and repeat it until they get a reply. The reply is the chosen value.',
         'Every node is both a proposer and an acceptor. Nodes crash, and messages get lost, duplicated and reordered.',
+        'A value is any string, even an empty one. While a minority is down, a single proposer must answer within 1.8 s. Once the faults end, every request must be answered within 20 s. Safety must not depend on when a timer fires.',
+        runLimits.en,
       ],
       goals: {
         agreement: 'All clients learn the same one of the proposed values',
@@ -264,6 +274,8 @@ export const paxos: ChallengeCard = {
       task: [
         '客户端把带有一个值的 `Propose` 发给三到五个节点中的任意一个，并不断重发直到收到响应。响应就是被选定的值。',
         '每个节点既是提议者（proposer）也是接受者（acceptor）。节点会崩溃，消息会丢失、重复和乱序。',
+        '值可以是任意字符串，包括空串。少数节点宕机时，唯一的提议者必须在 1.8 秒内响应。故障结束后，每个请求必须在 20 秒内得到响应。安全性不能依赖定时器何时触发。',
+        runLimits.zh,
       ],
       goals: {
         agreement: '所有客户端得到同一个被提议过的值',

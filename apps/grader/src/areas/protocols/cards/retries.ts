@@ -1,5 +1,5 @@
 import type { ChallengeCard } from '../../../card.ts'
-import { nodeCode, protocolDefaults } from './node-code.ts'
+import { nodeCode, protocolDefaults, runLimits } from './node-code.ts'
 
 export const atMostOnce: ChallengeCard = {
   ...protocolDefaults,
@@ -36,6 +36,8 @@ export const atMostOnce: ChallengeCard = {
       task: [
         'One server keeps a counter. `Increment` adds 1 and returns the new count.',
         'A client repeats its request until it gets a reply, and only then sends the next one, with a higher `seq`. Messages get lost, duplicated and delayed, and the server crashes.',
+        'There may be hundreds of clients, with any names, and `seq` is a positive 32-bit integer. Once the faults end, every request must be answered within 4 s. Safety must not depend on when a timer fires.',
+        runLimits.en,
       ],
       goals: {
         once: 'Every request counts exactly once, and no two get the same count',
@@ -56,6 +58,8 @@ export const atMostOnce: ChallengeCard = {
       task: [
         '一台服务器维护一个计数器。`Increment` 把它加 1，并返回新的计数。',
         '客户端不断重发请求，直到收到响应，然后才用更大的 `seq` 发下一个请求。消息会丢失、重复和延迟，服务器会崩溃。',
+        '客户端可能有几百个，名字是任意的，`seq` 是 32 位正整数。故障结束后，每个请求必须在 4 秒内得到响应。安全性不能依赖定时器何时触发。',
+        runLimits.zh,
       ],
       goals: {
         once: '每个请求恰好计数一次，不同的请求不会得到相同的计数',
@@ -103,6 +107,8 @@ export const uniqueIds: ChallengeCard = {
       task: [
         'Up to five nodes answer `Next` with an id: a whole number from 0 to 99,999. A run needs about a thousand at most, and gaps are fine.',
         'Nodes crash, and each must keep answering while it is cut off from the others.',
+        'A node starts up to eight times, and hundreds of requests may come at once. A node that is cut off must answer within 1 s. Once the faults end, every request must be answered within 4 s. Safety must not depend on when a timer fires.',
+        runLimits.en,
       ],
       goals: {
         unique: 'No id is issued twice',
@@ -123,6 +129,8 @@ export const uniqueIds: ChallengeCard = {
       task: [
         '最多五个节点用一个 ID 响应 `Next`：0 到 99,999 之间的整数。一次运行最多需要一千个左右，允许有空洞。',
         '节点会崩溃；与其他节点失联时，每个节点仍必须继续响应。',
+        '一个节点最多启动八次，可能同时到来几百个请求。与其他节点失联的节点必须在 1 秒内响应。故障结束后，每个请求必须在 4 秒内得到响应。安全性不能依赖定时器何时触发。',
+        runLimits.zh,
       ],
       goals: { unique: '没有 ID 被发出两次', available: '网络分区期间节点仍然响应' },
       comment: ['每个节点每次启动都会执行这个函数。'],

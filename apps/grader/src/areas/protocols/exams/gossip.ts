@@ -39,6 +39,9 @@ const anyText =
   <Op extends BroadcastOperation>(op: Op): Op =>
     op.value === undefined ? op : { ...op, value: values.distinctText() }
 const allIsolated = partition(['n1', 'n2', 'n3'], 0, 900)
+/** Two requests in a row have a second each, as the tasks say. */
+const isolatedMs = 2_200
+const longIsolated = partition(['n1', 'n2', 'n3'], 0, isolatedMs)
 const earlyHeal = { healMs: 900 }
 const lateHeal = { healMs: longMs }
 const backlog = Array.from(
@@ -64,7 +67,7 @@ function reliableBroadcastChallenge(): Challenge {
     replies: { Read: resultTypes.strings },
     judges: [deliveryIntegrity, eventualDelivery],
     trials: [
-      { scenario: steady(one, [allIsolated], earlyHeal), demands: available },
+      { scenario: steady(one, [longIsolated], { healMs: isolatedMs }), demands: available },
       // Each node learns one value only from its source.
       { scenario: steady(many.slice(0, 3), [allIsolated], earlyHeal) },
       { scenario: steady(many, [], earlyHeal), demands: [messageBudget(30)] },
@@ -84,7 +87,7 @@ function counterTrials(steady: Scenarios['steady']): readonly Trial[] {
   ] as const
   return [
     { scenario: steady(two, [], earlyHeal) },
-    { scenario: steady(two, [allIsolated], earlyHeal), demands: available },
+    { scenario: steady(two, [longIsolated], { healMs: isolatedMs }), demands: available },
     // Different additions give the same total.
     { scenario: steady([two[0], [1, 100, add('n2', 2)]], [allIsolated], earlyHeal) },
     // A node that has run for long restarts, and the others must still listen to it.
@@ -191,7 +194,10 @@ function causalDeliveryChallenge(): Challenge {
     judges: [deliveryIntegrity, causalOrder, eventualDelivery],
     trials: [
       { scenario: steady(questionAndAnswer, cut('n1', ['n3'], 50, 1_400), { healMs: 1_500 }) },
-      { scenario: steady(consecutivePosts, [allIsolated], earlyHeal), demands: available },
+      {
+        scenario: steady(consecutivePosts, [longIsolated], { healMs: isolatedMs }),
+        demands: available,
+      },
       // n3 has as many values as the answer has causes, but not the question.
       {
         scenario: steady(
