@@ -10,6 +10,7 @@ export interface Example extends Moment {
 
 interface Entry {
   example: Example
+  /** The fewest steps of a run with the feature. */
   steps: number
   /** How many runs had the feature, and how often its example was varied. */
   count: number
@@ -25,6 +26,7 @@ const stepsMax = 2_000
 export class Corpus {
   readonly #byFeature = new Map<number, Entry>()
   readonly #entries: Entry[] = []
+  readonly #coarse: Entry[] = []
 
   add(script: Script, run: Run): void {
     const { steps, operations } = run
@@ -33,21 +35,25 @@ export class Corpus {
       const known = this.#byFeature.get(feature)
       if (known !== undefined) {
         known.count++
-        if (steps <= known.steps) Object.assign(known, { example: { ...moment, script }, steps })
+        // A slightly longer run takes the place too, so that the examples keep changing.
+        if (steps <= 1.3 * known.steps) known.example = { ...moment, script }
+        known.steps = Math.min(steps, known.steps)
       } else if (this.#entries.length < featuresMax) {
         const entry = { example: { ...moment, script }, steps, count: 1 }
         this.#byFeature.set(feature, entry)
         this.#entries.push(entry)
+        if (moment.isCoarse) this.#coarse.push(entry)
       }
     }
   }
 
   /** A tournament among a few features, which the rarest and cheapest one wins. */
   pick(choices: Choices): Example | undefined {
-    if (this.#entries.length === 0) return undefined
-    const costOf = ({ count, steps }: Entry): number => count * steps ** 2
-    const winner = Array.from({ length: choices.pick([1, 3, 10]) }, () =>
-      choices.pick(this.#entries),
+    const entries = choices.pick([this.#entries, this.#coarse])
+    if (entries.length === 0) return undefined
+    const costOf = ({ count, steps }: Entry): number => count * steps ** 3
+    const winner = Array.from({ length: choices.pick([2, 4, 10]) }, () =>
+      choices.pick(entries),
     ).reduce((a, b) => (costOf(b) < costOf(a) ? b : a))
     winner.count++
     return winner.example

@@ -3,7 +3,6 @@ import { nodeIds } from '@lockstep/sim'
 import type { Choices } from '../generation/choices.ts'
 import {
   crashAt,
-  cutOff,
   instantMs,
   late,
   lost,
@@ -119,7 +118,13 @@ export class Draft {
   }
 
   partition(some: readonly NodeId[], atMs: Milliseconds, forMs: Milliseconds): void {
-    if (this.workload.hasLosses) this.#add(cutOff(some, this.servers, atMs, forMs))
+    this.separate([some, this.servers.filter((id) => !some.includes(id))], atMs, forMs)
+  }
+
+  /** Servers that are in no group still reach all others. */
+  separate(groups: readonly (readonly NodeId[])[], at: Milliseconds, forMs: Milliseconds): void {
+    if (this.workload.hasLosses && groups.every((group) => group.length > 0))
+      this.#add([{ do: 'partition', groups, at, for: forMs }])
   }
 
   /** Loses the messages of a link, or with `by` delays them. */

@@ -154,8 +154,33 @@ export function addRace(draft: Draft, fromMs: Milliseconds): void {
     draft.crash([choices.pick(nodes)], fromMs + choices.below(spanMs), 1)
 }
 
+/** Two majorities share one node, and do not hear each other. All depends on that node, which gets all the faults. */
+export function addBridge(draft: Draft, fromMs: Milliseconds): void {
+  const { choices, nodes, hopMs, workload } = draft
+  const [bridge = 'n1', ...others] = choices.some(nodes, nodes.length)
+  const sides = [0, 1].map((side) => others.filter((_, at) => at % 2 === side))
+  const spanMs = choices.pick([6 * hopMs, 12 * hopMs, 400])
+  const timeOf = (): Milliseconds => fromMs + choices.below(spanMs)
+  draft.separate(sides, choices.pick([0, 0, timeOf()]), fromMs + 3 * spanMs)
+  for (const [rival = bridge] of sides) {
+    const atMs = fromMs + choices.below(spanMs / 2)
+    draft.request(rival, atMs, workload.types[0])
+    if (choices.chance(0.3)) draft.request(choices.pick([rival, bridge]), timeOf())
+    const [from = rival, to = bridge] = choices.some([rival, bridge], 2)
+    if (choices.chance(0.7))
+      draft.disturb(from, to, atMs + choices.below(3 * hopMs), spanMs, 1 + choices.below(spanMs))
+  }
+  if (choices.chance(0.5))
+    draft.stall(bridge, choices.pick([0, timeOf()]), 1 + choices.below(spanMs), fromMs + spanMs)
+  if (choices.chance(0.5)) draft.crash([bridge], timeOf() + 2 * hopMs, 1)
+}
+
 /** Partitions that follow each other, with requests in each. Most end in the middle of an operation. */
-export function addPartitions(draft: Draft, fromMs: Milliseconds, count: number): void {
+export function addPartitions(
+  draft: Draft,
+  fromMs: Milliseconds,
+  count: number = 2 + draft.choices.below(4),
+): void {
   const { choices, nodes, hopMs } = draft
   for (let left = count, atMs = fromMs; left > 0; left--) {
     const brief = choices.pick([1 + choices.below(5 * hopMs), 8 * hopMs, draft.duration()])

@@ -11,10 +11,17 @@ export interface Moment {
   readonly node: NodeId
 }
 
+/** A coarse feature describes one step alone. A rare one is often a branch that few runs take. */
+export interface Feature extends Moment {
+  readonly isCoarse: boolean
+}
+
 interface NodeState {
   /** The hashes of its current step so far, and of the one before. */
   step: number
   previous: number
+  /** The same without the data that it received. */
+  outline: number
   effect: number
   atMs: Milliseconds
   starts: number
@@ -27,7 +34,7 @@ interface NodeState {
 const leavesMax = 6
 
 /** The features of a run's steps up to its final reads, by their hashes. */
-export function featuresOf({ trace, clients }: Run): ReadonlyMap<number, Moment> {
+export function featuresOf({ trace, clients }: Run): ReadonlyMap<number, Feature> {
   const reader = new FeatureReader(new Set(clients))
   for (let row = 0; row < trace.length; row++) {
     const event = trace.event(row)
@@ -50,7 +57,7 @@ export function firstDeliveries({ trace, clients, scenario }: Run): readonly Mom
 }
 
 class FeatureReader {
-  readonly #features = new Map<number, Moment>()
+  readonly #features = new Map<number, Feature>()
   readonly #states = new Map<NodeId, NodeState>()
   readonly #clients: ReadonlySet<NodeId>
   #hasReplied = 0
@@ -67,6 +74,7 @@ class FeatureReader {
       const isRequest = this.#clients.has(peer)
       const change = isRequest ? 0 : comparison(leaves, state.received.get(name))
       this.#begin(node, state, at, mix(hashOf(name), change))
+      state.outline = hashOf(name)
       state.received.set(name, leaves)
       if (isRequest) state.requests++
     } else if (kind === 'fire' || kind === 'sync' || kind === 'crash' || kind === 'start') {
@@ -91,7 +99,7 @@ class FeatureReader {
     }
   }
 
-  finish(): ReadonlyMap<number, Moment> {
+  finish(): ReadonlyMap<number, Feature> {
     for (const [node, state] of this.#states) this.#begin(node, state, 0, 0)
     return this.#features
   }
@@ -102,7 +110,9 @@ class FeatureReader {
     const counts = [starts, unsynced, requests].map((count) => Math.min(2, count))
     this.#add(node, state, counts.reduce(mix, mix(step, this.#hasReplied)))
     this.#add(node, state, mix(previous, step))
+    this.#add(node, state, mix(state.outline, this.#hasReplied), true)
     state.previous = step
+    state.outline = input
     state.step = input
     state.effect = 0
     state.atMs = at / 1_000
@@ -110,7 +120,9 @@ class FeatureReader {
 
   /** The same message to several nodes is one effect. */
   #addEffect(state: NodeState, effect: number): void {
-    if (effect !== state.effect) state.step = mix(state.step, effect)
+    if (effect === state.effect) return
+    state.step = mix(state.step, effect)
+    state.outline = mix(state.outline, effect)
     state.effect = effect
   }
 
@@ -131,14 +143,23 @@ class FeatureReader {
     return hash
   }
 
-  #add(node: NodeId, { atMs }: NodeState, feature: number): void {
-    if (!this.#features.has(feature)) this.#features.set(feature, { atMs, node })
+  #add(node: NodeId, { atMs }: NodeState, feature: number, isCoarse = false): void {
+    if (!this.#features.has(feature)) this.#features.set(feature, { atMs, node, isCoarse })
   }
 
   #stateOf(node: NodeId): NodeState {
     const known = this.#states.get(node)
     if (known !== undefined) return known
-    const counts = { step: 0, previous: 0, effect: 0, atMs: 0, starts: 0, unsynced: 0, requests: 0 }
+    const counts = {
+      step: 0,
+      previous: 0,
+      outline: 0,
+      effect: 0,
+      atMs: 0,
+      starts: 0,
+      unsynced: 0,
+      requests: 0,
+    }
     const state = { ...counts, stored: new Map(), received: new Map() }
     this.#states.set(node, state)
     return state

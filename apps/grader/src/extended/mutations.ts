@@ -68,6 +68,23 @@ const overtaking: Mutation = (draft, { node, atMs }) => {
   draft.observe(asking)
 }
 
+/** What the node sends now stays in flight, or is lost, while a rival works in a majority that may include it. */
+const preemption: Mutation = (draft, { node, atMs }) => {
+  const { choices, nodes, hopMs } = draft
+  const rival = choices.chance(0.2) ? node : draft.other(node)
+  const forMs = choices.pick([hopMs + choices.below(8 * hopMs), draft.duration()])
+  const by = choices.pick([forMs, forMs, undefined])
+  if (choices.chance(0.5)) draft.script = truncated(draft.script, atMs)
+  for (const to of nodes) draft.disturb(node, to, atMs, choices.pick([instantMs, forMs]), by)
+  draft.request(rival, atMs + choices.pick([1, -choices.below(2 * hopMs)]))
+  if (choices.chance(0.7))
+    draft.partition(
+      choices.minority(draft.other(rival), nodes),
+      atMs + instantMs,
+      choices.pick([forMs, 700]),
+    )
+}
+
 /** A node forgets its latest requests, of which others may have heard. New ones overtake their retries. */
 const amnesia: Mutation = (draft, { node, atMs }) => {
   const { choices, workload, hopMs, delayMs } = draft
@@ -177,6 +194,8 @@ export const burstOf =
 /** One that recurs is drawn more often. */
 const smallMutations: readonly Mutation[] = [
   ...[request, fault, continuation].flatMap((one) => [one, one, one]),
+  preemption,
+  preemption,
   overtaking,
   overtaking,
   (draft, moment) => (draft.workload.hasCrashes ? amnesia : overtaking)(draft, moment),

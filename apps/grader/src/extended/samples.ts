@@ -27,14 +27,18 @@ export function drawnInputs(callWith: (values: ValueDraws) => Call): Strategy {
 }
 
 /** Runs the seeded scenarios with further seeds. Among so many, a right answer may be late once, so stalls do not count. */
-export function furtherSeeds(seeded: readonly Scenario[]): Strategy {
+export function furtherSeeds(
+  seeded: readonly Scenario[],
+  { hasSolution }: { readonly hasSolution: boolean },
+): Strategy {
   return {
     weight: 1,
     turn: async (executor, choices) => {
       if (seeded.length === 0) return undefined
       const trial = { scenario: { ...choices.pick(seeded), seed: choices.seed() } }
       const result = executor.resultOf(await executor.run(trial))
-      return result === 'unsafe' || result === 'error' ? { trial } : undefined
+      if (result !== 'unsafe' && result !== 'error') return undefined
+      return hasSolution && (await executor.failsSolution(trial)) ? undefined : { trial }
     },
   }
 }

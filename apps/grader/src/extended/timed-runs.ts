@@ -14,7 +14,14 @@ import { answersLastRequest, partitionedFrom, waitsForLostPeer } from './availab
 import { confirmed, graceMs } from './confirmation.ts'
 import { Corpus } from './corpus.ts'
 import { Draft } from './draft.ts'
-import { addLoad, addPartitions, addRace, addScattered, drawnCluster } from './drawn-scripts.ts'
+import {
+  addBridge,
+  addLoad,
+  addPartitions,
+  addRace,
+  addScattered,
+  drawnCluster,
+} from './drawn-scripts.ts'
 import type { Executor } from './executor.ts'
 import { firstDeliveries } from './features.ts'
 import { audit, burstOf, type Mutation, outage, smallMutation } from './mutations.ts'
@@ -26,10 +33,17 @@ const settlingMs = 350
 
 export function timedRuns(workload: Workload, numbers: readonly number[]): readonly Strategy[] {
   const fuzzer = new Fuzzer(workload, numbers)
+  const ofQuorums = workload.empty.nodes > 2 && workload.availableWith !== 'nobody'
+  const fills = [
+    addScattered,
+    addRace,
+    addLoad,
+    ...(ofQuorums ? [addBridge, addBridge, addPartitions] : [addScattered]),
+  ]
   return [
-    fuzzer.strategy(4, (choices) => fuzzer.drawn(choices)),
+    ...fills.map((fill) => fuzzer.strategy(1, (choices) => fuzzer.drawn(choices, fill))),
     fuzzer.strategy(2, (choices) => fuzzer.generated(choices)),
-    fuzzer.strategy(6, (choices) => fuzzer.varied(choices, smallMutation)),
+    fuzzer.strategy(8, (choices) => fuzzer.varied(choices, smallMutation)),
     fuzzer.strategy(2, (choices) => fuzzer.varied(choices, outage)),
     fuzzer.strategy(2, (choices) => fuzzer.varied(choices, burstOf(3, 24))),
     fuzzer.strategy(2 + workload.clientsMax / 75, (choices) =>
@@ -68,18 +82,14 @@ class Fuzzer {
     return { weight, turn }
   }
 
-  *drawn(choices: Choices): Generation {
+  *drawn(choices: Choices, fill: typeof addScattered): Generation {
     const { services } = this.#workload
     const draft = this.#draft(choices, drawnCluster(this.#workload, choices))
     const fromMs = 20 + choices.below(choices.pick([100, 600]))
     // A service notices a silent node only after a while.
     for (const service of services.filter(() => choices.chance(0.7)))
       draft.disturb(service, choices.pick(draft.nodes), choices.below(fromMs), 1_500)
-    if (choices.chance(0.3)) addRace(draft, fromMs)
-    else if (draft.nodes.length > 2 && choices.chance(0.4))
-      addPartitions(draft, fromMs, 2 + choices.below(5))
-    else if (choices.chance(0.2)) addLoad(draft, fromMs)
-    else addScattered(draft, fromMs)
+    fill(draft, fromMs)
     const run = yield draft.script
     const firsts = firstDeliveries(run).filter(({ node }) => draft.nodes.includes(node))
     if (firsts.length === 0 || choices.chance(0.5)) return yield* this.#continued(draft, run, 0, 1)
@@ -123,7 +133,7 @@ class Fuzzer {
   /** Mutates a run at its rare moment. */
   *varied(choices: Choices, mutation: Mutation): Generation {
     const example = this.#corpus.pick(choices)
-    if (example === undefined) return yield* this.drawn(choices)
+    if (example === undefined) return yield* this.drawn(choices, addScattered)
     const draft = this.#draft(choices, example.script)
     const node = draft.nodes.includes(example.node) ? example.node : choices.pick(draft.nodes)
     mutation(draft, { node, atMs: example.atMs })

@@ -2,21 +2,24 @@
 import {
   type Bounds,
   ExploreError,
+  execute,
   explore,
+  type Scenario,
   type Lab,
   type NodeOperation,
   nodeIds,
 } from '@lockstep/sim'
 import type { Program } from '../answer/program.ts'
-import type { Challenge } from '../challenge.ts'
+import type { Challenge, Trial } from '../challenge.ts'
 import type { Workload } from '../generation/workload.ts'
+import { examine, limits } from '../grading/examine.ts'
 import type { ProtocolSearch } from '../kinds/protocol-search.ts'
 import type { Executor } from './executor.ts'
 import type { Finding, Strategy } from './search.ts'
 import { Values } from './values.ts'
 
 /** Each turn begins a new search, which bounds its memory, and the time by which it can overrun a budget. */
-const stepsPerTurn = 10_000
+const stepsPerTurn = 6_000
 /** A search also counts requests and timers. */
 const faultKinds = [
   'crashes',
@@ -40,17 +43,30 @@ export interface WalkedProtocol {
   labOf(search: ProtocolSearch<NodeOperation>, program: Program): Lab
 }
 
-/** Walks in the challenge's own lab, within the lab's bounds. */
-export const labWalks: Strategy = {
-  weight: 1,
-  turn: (executor, choices) => walk(executor, executor.challenge, choices.seed()),
+/**
+ * Walks in the lab of a rule, unless it cannot search the settings of the exam's scenario. They go beyond the task,
+ * to joint configurations for example, so a violation counts only if the exam rejects a call in its run.
+ */
+export function ruleWalks(scenario: Scenario): Strategy {
+  return {
+    weight: 1,
+    turn: async (executor, choices) => {
+      const { lab, challenge, program } = executor
+      const { config } = execute(lab, scenario).scenario
+      if (lab.exploring?.refuses?.(config) !== undefined) return undefined
+      const found = await walk(executor, challenge, choices.seed())
+      if (found === undefined) return undefined
+      const { calls } = await examine(program, lab, found.trial.scenario, limits.stepsMax)
+      return calls.some(({ goal }) => goal !== undefined) ? found : undefined
+    },
+  }
 }
 
 /** Walks with drawn operations, each from a client of its own. */
 export function protocolWalks(protocol: WalkedProtocol): Strategy {
   const { workload } = protocol
   return {
-    weight: 3,
+    weight: 2,
     turn: (executor, choices) => {
       const nodes = nodeIds(choices.pick(choices.pick([[workload.empty.nodes], workload.sizes])))
       const { types } = workload
@@ -87,25 +103,22 @@ async function walk(
   executor: Executor,
   searched: Challenge,
   seed: number,
-): Promise<Finding | undefined> {
+): Promise<(Finding & { readonly trial: Trial }) | undefined> {
   const { program, coverage } = executor
   const lab = searched.labOf(program)
   if (lab.exploring === undefined) return undefined
   try {
-    const {
-      steps,
-      searches: [random] = [],
-      counterexample,
-    } = await explore(lab, {
+    const { random: [random] = [], counterexample } = await explore(lab, {
       searches: ['random'],
       seed,
       stepsMax: stepsPerTurn,
       memoryBytesMax: Number.MAX_SAFE_INTEGER,
       onProgress: () => program.onWork?.(),
     })
-    coverage.steps += steps
+    coverage.steps += random?.steps ?? 0
+    coverage.overhead += random?.steps ?? 0
     coverage.runs += random?.runs ?? 0
-    for (const kind of faultKinds) coverage.add(kind, random?.happened?.[kind] ?? 0)
+    for (const kind of faultKinds) coverage.add(kind, random?.happened[kind] ?? 0)
     if (counterexample === undefined) return undefined
     const trial = { scenario: counterexample.scenario }
     return (await executor.failsSolution(trial, searched)) ? undefined : { trial, searched }

@@ -21,7 +21,7 @@ export function labChallenge(card: ChallengeCard): Challenge {
       return {
         trials: safe.map(({ scenario }) => ({ scenario: parseScenario(scenario, [own]) })),
         seeded,
-        strategies: () => [furtherSeeds(seeded)],
+        strategies: () => [furtherSeeds(seeded, { hasSolution: false })],
         seeds,
       }
     },

@@ -6,7 +6,7 @@ import type { Bilingual, ChallengeCard } from '../card.ts'
 import type { Challenge, Runs } from '../challenge.ts'
 import { drawnInputs, furtherSeeds } from '../extended/samples.ts'
 import type { ValueDraws } from '../extended/values.ts'
-import { labWalks } from '../extended/walks.ts'
+import { ruleWalks } from '../extended/walks.ts'
 import type { ResultType } from './result-type.ts'
 
 /** The test suite of a rule challenge. */
@@ -101,8 +101,8 @@ function runsOf<Args extends readonly unknown[], Result>(
   return {
     strategies: () => [
       ...(input ? [drawnInputs((values) => callWith(input(values)))] : []),
-      furtherSeeds(seeded),
-      labWalks,
+      furtherSeeds(seeded, { hasSolution: true }),
+      ...seeded.slice(0, 1).map(ruleWalks),
     ],
     ...exam,
   }
