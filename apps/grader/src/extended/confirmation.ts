@@ -8,6 +8,7 @@ import { workEndMs } from '../generation/steps.ts'
 import { syncMs } from '../generation/workload.ts'
 import { stallOf } from '../grading/examine.ts'
 import { withoutNeedless } from '../grading/reduction.ts'
+import { overheadOf } from './coverage.ts'
 import type { Executor } from './executor.ts'
 
 /** The further time to converge, for each operation. */
@@ -16,17 +17,19 @@ const catchUpMs = 500
 export const graceMs = 60_000
 /** With more operations, a right answer that serves one at a time may never catch up with the retries. */
 const stalledOperationsMax = 30
-const reductionSteps = 200_000
+const reductionSteps = 150_000
+/** Each retry may use up a finite resource, such as ids. */
+const requestsMax = 1_000
 
 /** The trial that shows the failure of the executor's last run, or `undefined` if that run does not count. */
 export async function confirmed(executor: Executor, run: Run): Promise<Trial | undefined> {
   const result = executor.resultOf(run)
-  if (result === undefined) return undefined
+  if (result === undefined || requestsIn(run) > requestsMax) return undefined
   const failing = result === 'error' ? run : await despiteMoreTime(executor, run, result)
   if (failing === undefined || (await executor.failsSolution(failing))) return undefined
   const { scenario } = failing
   if (result === 'error') return { scenario }
-  const runsMax = Math.min(400, reductionSteps / failing.steps)
+  const runsMax = Math.min(400, reductionSteps / (failing.steps + overheadOf(failing)))
   const small = await withoutNeedless(scenario, runsMax, async (smaller) => {
     const other = await executor.run({ scenario: smaller })
     return executor.resultOf(other) === result && checkerOf(other) === checkerOf(failing)
@@ -62,6 +65,12 @@ async function despiteMoreTime(
 /** Whether an operation has waited for its whole timeout, and not because rivals keep outbidding each other. */
 function isDeadlock(run: Run): boolean {
   return checkerOf(run) === 'progress' && stallOf(run) === undefined
+}
+
+function requestsIn({ trace, clients }: Run): number {
+  return Array.from(trace.events()).filter(
+    ({ kind, peer = '' }) => kind === 'deliver' && clients.includes(peer),
+  ).length
 }
 
 function checkerOf({ verdict }: Run): string | undefined {

@@ -6,11 +6,16 @@ const setUpSteps = 30
 /** With this many operations, a step takes about twice as long. */
 const doublingOperations = 100
 
+/** The further work of a run, in steps: its setup, and states that grow with each operation. */
+export function overheadOf({ steps, operations }: Run): number {
+  return setUpSteps + (steps * operations) / doublingOperations
+}
+
 /** Counts what has happened, from the traces: a fault that met no message and no write does not count. */
 export class Coverage implements ExtendedCoverage {
   runs = 0
   steps = 0
-  /** The further work of the runs, in steps: their setup, and states that grow with each operation. */
+  /** The work beyond `steps`, in the same unit. */
   overhead = 0
   readonly faults: Record<string, number> = {}
 
@@ -18,10 +23,11 @@ export class Coverage implements ExtendedCoverage {
     if (count > 0) this.faults[kind] = (this.faults[kind] ?? 0) + count
   }
 
-  addRun({ trace, steps, operations }: Run): void {
+  addRun(run: Run): void {
+    const { trace, steps } = run
     this.runs++
     this.steps += Math.max(1, steps)
-    this.overhead += setUpSteps + (steps * operations) / doublingOperations
+    this.overhead += overheadOf(run)
     /** The faults in force that have not met a message or a write yet, by their kind and place. */
     const unmet = new Set<string>()
     let inFlight = 0

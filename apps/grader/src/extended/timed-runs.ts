@@ -30,6 +30,8 @@ import { Values } from './values.ts'
 
 /** Faults may still come this long after the last request, which is a usual round of gossip. */
 const settlingMs = 350
+/** Enough for a counter to get another digit. */
+const shortBurst = burstOf(3, 24)
 
 export function timedRuns(workload: Workload, numbers: readonly number[]): readonly Strategy[] {
   const fuzzer = new Fuzzer(workload, numbers)
@@ -45,11 +47,11 @@ export function timedRuns(workload: Workload, numbers: readonly number[]): reado
     fuzzer.strategy(2, (choices) => fuzzer.generated(choices)),
     fuzzer.strategy(8, (choices) => fuzzer.varied(choices, smallMutation)),
     fuzzer.strategy(2, (choices) => fuzzer.varied(choices, outage)),
-    fuzzer.strategy(2, (choices) => fuzzer.varied(choices, burstOf(3, 24))),
+    fuzzer.strategy(2, (choices) => fuzzer.varied(choices, shortBurst)),
     fuzzer.strategy(2 + workload.clientsMax / 75, (choices) =>
       fuzzer.varied(choices, burstOf(25, 600)),
     ),
-    fuzzer.strategy(2, (choices) => fuzzer.stored(choices)),
+    fuzzer.strategy(ofQuorums ? 5 : 2, (choices) => fuzzer.stored(choices)),
     { weight: 0.5, turn: (executor, choices) => fuzzer.checkAvailability(executor, choices) },
   ]
 }
@@ -127,7 +129,8 @@ class Fuzzer {
     if (stored.length === 0) return
     const draft = this.#draft(choices, { ...choices.pick(stored), seed: choices.seed() })
     const run = yield draft.script
-    if (choices.chance(0.4)) yield* this.#continued(draft, run, 0, 2)
+    const mutation = choices.pick([smallMutation, smallMutation, outage, shortBurst])
+    if (choices.chance(0.5)) yield* this.#continued(draft, run, 0, 2, mutation)
   }
 
   /** Mutates a run at its rare moment. */
@@ -163,7 +166,13 @@ class Fuzzer {
   }
 
   /** Mutates a script `depth` times, each time at a later step of its last run. The last one mostly tests a reply. */
-  *#continued(draft: Draft, run: Run, fromMs: number, depth: number): Generation {
+  *#continued(
+    draft: Draft,
+    run: Run,
+    fromMs: number,
+    depth: number,
+    first: Mutation = smallMutation,
+  ): Generation {
     const { choices, nodes } = draft
     const isAudit = depth === 1 && choices.chance(0.7)
     const kind = isAudit ? 'reply' : choices.pick(['write', 'message', 'reply'])
@@ -173,7 +182,7 @@ class Fuzzer {
     const moment = choices.pick(
       ofKind.length > 0 ? choices.pick([ofKind, ofKind.slice(-2)]) : later,
     )
-    const mutation = isAudit ? audit : smallMutation
+    const mutation = isAudit ? audit : first
     mutation(draft, moment)
     const next = yield draft.script
     if (depth > 1) yield* this.#continued(draft, next, moment.atMs, depth - 1)

@@ -252,7 +252,7 @@ class Grading {
     }
     const isSeeded = this.#challenge.isProtocol !== true
     const scenario = isSeeded ? await this.#runner.shrunk(trial.scenario) : trial.scenario
-    return this.#explain({ trial: { ...trial, scenario }, isFinal: true, isGenerated: true })
+    return { ...(await this.#runner.explainFailure({ ...trial, scenario })), isGenerated: true }
   }
 
   async #passed({ trials, seeded }: Runs): Promise<Outcome> {
