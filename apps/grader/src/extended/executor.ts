@@ -49,7 +49,12 @@ export class Executor {
     const lab = challenge.labOf(solution)
     if (lab.name !== trial.scenario.lab) return false
     const { verdict } = await this.#run(lab, trial, solution)
-    return verdict.is === 'violated' || solution.mistake !== undefined
+    if (solution.mistake !== undefined) return true
+    // The history lacks the requests of a schedule, so only the search's own checker counts, which names a step.
+    return (
+      verdict.is === 'violated' &&
+      (trial.scenario.schedule === undefined || verdict.step !== undefined)
+    )
   }
 
   #run(lab: Lab, { scenario, demands = [] }: Trial, program: Program): Promise<Run> {

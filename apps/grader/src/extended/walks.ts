@@ -78,16 +78,18 @@ export function protocolWalks(protocol: WalkedProtocol): Strategy {
       const operations = workload
         .redrawn(planned, new Values(choices.seed(), executor.program.numbers))
         .map(([, , op]) => [op, protocol.isRetried(op, nodes) ? 2 : 1] as const)
-      const search = { operations, bounds: { nodes: nodes.length, ...boundsOf(protocol) } }
+      const search = { operations, bounds: boundsOf(protocol, nodes.length) }
       const labOf = (program: Program): Lab => protocol.labOf(search, program)
       return walk(executor, { ...executor.challenge, labOf }, choices.seed())
     },
   }
 }
 
-function boundsOf({ workload, isAsynchronous }: WalkedProtocol): Bounds {
+function boundsOf({ workload, isAsynchronous }: WalkedProtocol, nodes: number): Bounds {
   const crashes = workload.hasCrashes ? 2 : 0
   return {
+    nodes,
+    ...(nodes === 1 && { partitions: 0 }),
     crashes,
     partialWrites: crashes,
     stalls: 3 * crashes,

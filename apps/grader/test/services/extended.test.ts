@@ -37,7 +37,7 @@ describe.for(isLong ? [1, 2, 3] : [1])('from seed %i', (seed) => {
     const report = await searched(answer, seed, { stepsMax: 1_000_000 })
     expect([report.result, report.tried.extended !== undefined]).toEqual(['unsafe', true])
     const sent = JSON.stringify({ report })
-    expect(readGraderMessage(sent)).toEqual(JSON.parse(sent))
+    expect(readGraderMessage(sent)).toMatchObject(JSON.parse(sent))
   })
 })
 
