@@ -30,6 +30,8 @@ import { Values } from './values.ts'
 
 /** Faults may still come this long after the last request, which is a usual round of gossip. */
 const settlingMs = 350
+/** The time to reply for a node that needs nobody, and so has no reason to back off. */
+const aloneMs = 10_000
 /** Enough for a counter to get another digit. */
 const shortBurst = burstOf(3, 24)
 
@@ -148,7 +150,7 @@ class Fuzzer {
     )
   }
 
-  /** Cuts a node off at a rare moment. If its next request is not answered soon, it gets a minute. */
+  /** Cuts a node off at a rare moment. If its next request is not answered soon, it gets much longer. */
   async checkAvailability(executor: Executor, choices: Choices): Promise<Finding | undefined> {
     const example = this.#corpus.pick(choices)
     if (example === undefined || this.#workload.availableWith === undefined) return undefined
@@ -157,7 +159,8 @@ class Fuzzer {
       scenario: this.#withValues(scriptOf(forMs)),
       demands: [answersLastRequest],
     })
-    const trial = trialOf(graceMs + 4 * example.atMs)
+    const hasRivals = this.#workload.availableWith === 'majority'
+    const trial = trialOf(hasRivals ? graceMs + 4 * example.atMs : aloneMs)
     for (const one of [trialOf(1_000), trialOf(5_000), trial]) {
       const run = await executor.run(one)
       if (executor.resultOf(run) !== 'no-progress' || !waitsForLostPeer(run)) return undefined

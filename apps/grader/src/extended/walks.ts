@@ -66,7 +66,7 @@ export function ruleWalks(scenario: Scenario): Strategy {
 export function protocolWalks(protocol: WalkedProtocol): Strategy {
   const { workload } = protocol
   return {
-    weight: 2,
+    weight: 1.5,
     turn: (executor, choices) => {
       const nodes = nodeIds(choices.pick(choices.pick([[workload.empty.nodes], workload.sizes])))
       const { types } = workload
