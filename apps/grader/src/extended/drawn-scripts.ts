@@ -175,6 +175,22 @@ export function addBridge(draft: Draft, fromMs: Milliseconds): void {
   if (choices.chance(0.5)) draft.crash([bridge], timeOf() + 2 * hopMs, 1)
 }
 
+/** Each operation builds on the one before, mostly at another node. A node gets one of them last, or all in reverse. */
+export function addChain(draft: Draft, fromMs: Milliseconds): void {
+  const { choices, nodes, hopMs, workload } = draft
+  const [lagging = 'n1', first = lagging, second = first] = choices.some(nodes, 3)
+  const [headStart, length] = [choices.below(12), choices.scaled(3, 12)]
+  const [gapMs, isReversed] = [choices.pick([2 * hopMs + 1, 3 * hopMs, 350]), choices.chance(0.3)]
+  for (let at = 0; at < headStart; at++) draft.request(first, fromMs, workload.types[0])
+  for (let at = 1; at <= length; at++) {
+    const node = choices.chance(at % 2 === 0 ? 0.15 : 0.85) ? first : second
+    const atMs = fromMs + at * gapMs
+    draft.request(node, atMs, workload.types[0])
+    if (at === 1 || isReversed)
+      draft.disturb(node, lagging, atMs, gapMs - 1, 2 * gapMs * (length - at) + 1)
+  }
+}
+
 /** Partitions that follow each other, with requests in each. Most end in the middle of an operation. */
 export function addPartitions(
   draft: Draft,

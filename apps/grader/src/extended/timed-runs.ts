@@ -16,6 +16,7 @@ import { Corpus } from './corpus.ts'
 import { Draft } from './draft.ts'
 import {
   addBridge,
+  addChain,
   addLoad,
   addPartitions,
   addRace,
@@ -42,7 +43,7 @@ export function timedRuns(workload: Workload, numbers: readonly number[]): reado
     addScattered,
     addRace,
     addLoad,
-    ...(ofQuorums ? [addBridge, addBridge, addPartitions] : [addScattered]),
+    ...(ofQuorums ? [addBridge, addBridge, addPartitions] : [addChain]),
   ]
   return [
     ...fills.map((fill) => fuzzer.strategy(1, (choices) => fuzzer.drawn(choices, fill))),
@@ -54,6 +55,9 @@ export function timedRuns(workload: Workload, numbers: readonly number[]): reado
       fuzzer.varied(choices, burstOf(25, 600)),
     ),
     fuzzer.strategy(ofQuorums ? 5 : 2, (choices) => fuzzer.stored(choices)),
+    ...workload.services.map((service) =>
+      fuzzer.strategy(6, (choices) => fuzzer.reactions(choices, service)),
+    ),
     { weight: 0.5, turn: (executor, choices) => fuzzer.checkAvailability(executor, choices) },
   ]
 }
@@ -96,12 +100,34 @@ class Fuzzer {
     fill(draft, fromMs)
     const run = yield draft.script
     const firsts = firstDeliveries(run).filter(({ node }) => draft.nodes.includes(node))
-    if (firsts.length === 0 || choices.chance(0.5)) return yield* this.#continued(draft, run, 0, 1)
+    if (firsts.length === 0 || choices.chance(0.5)) {
+      yield* this.#continued(draft, run, 0, 1)
+      return
+    }
     // The latest of them are often reactions to the faults, such as a failover.
     const { script } = draft
     for (const moment of firsts.slice(-2)) {
       draft.script = script
       smallMutation(draft, moment)
+      yield draft.script
+    }
+  }
+
+  /** A service loses touch with a node. The run is varied where its reaction arrives, and shortly before. */
+  *reactions(choices: Choices, service: string): Generation {
+    const draft = this.#draft(choices, drawnCluster(this.#workload, choices))
+    draft.request('n1', 20)
+    draft.disturb(service, choices.pick(draft.nodes), choices.below(400), 1_000)
+    const { script, nodes } = draft
+    const reaction = firstDeliveries(yield script).findLast(({ node }) => nodes.includes(node))
+    if (reaction === undefined) return
+    for (let left = 6; left > 0; left--) {
+      const before = {
+        node: choices.pick(nodes),
+        atMs: Math.max(0, reaction.atMs - draft.duration()),
+      }
+      draft.script = script
+      smallMutation(draft, choices.pick([reaction, reaction, before]))
       yield draft.script
     }
   }
@@ -138,7 +164,10 @@ class Fuzzer {
   /** Mutates a run at its rare moment. */
   *varied(choices: Choices, mutation: Mutation): Generation {
     const example = this.#corpus.pick(choices)
-    if (example === undefined) return yield* this.drawn(choices, addScattered)
+    if (example === undefined) {
+      yield* this.drawn(choices, addScattered)
+      return
+    }
     const draft = this.#draft(choices, example.script)
     const node = draft.nodes.includes(example.node) ? example.node : choices.pick(draft.nodes)
     mutation(draft, { node, atMs: example.atMs })
