@@ -1,7 +1,6 @@
 import type { Demand, Lab, Run, Scenario, Staging } from '@lockstep/sim'
 import type { Call, Program } from './answer/program.ts'
 import type { Bilingual, ChallengeCard } from './card.ts'
-import type { Strategy } from './extended/search.ts'
 
 /** A fixed scenario that catches a known bug. */
 export interface Trial extends Pick<Staging, 'cast' | 'windowMs'> {
@@ -17,8 +16,6 @@ export interface Runs {
   readonly trials: readonly Trial[]
   /** Derives further scenarios from the submission's own runs. `protocolChallenge` provides it. */
   readonly generate?: () => Generator<Scenario, void, Run>
-  /** The strategies of the extended search. Each kind of challenge provides its own. */
-  readonly strategies?: () => readonly Strategy[]
   /** Scenarios that run in rotation with fresh seeds. */
   readonly seeded: readonly Scenario[]
   /** The number of fresh seeds to try. */

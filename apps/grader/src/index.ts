@@ -8,7 +8,7 @@ export {
 } from './card.ts'
 export { type Challenge, lessonTrial, type Runs, type Trial } from './challenge.ts'
 export type { ClusterState, NodeState } from './grading/cluster-state.ts'
-export type { ValueDraws } from './extended/values.ts'
+export type { ValueDraws } from './generation/values.ts'
 export { gradeProgram, type ProgramRequest } from './grading/grade-program.ts'
 export { gradeInThread, type GradingRequest } from './grading/in-thread.ts'
 export type { Budget, ExtendedCoverage, Progress, Report } from './grading/report.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Values } from '../src/extended/values.ts'
+import { Values } from '../src/generation/values.ts'
 
 test('integers keep their bounds, and names are distinct and never empty', () => {
   const span = fc.oneof(fc.nat(5), fc.nat())

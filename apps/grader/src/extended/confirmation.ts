@@ -8,8 +8,8 @@ import { workEndMs } from '../generation/steps.ts'
 import { syncMs } from '../generation/workload.ts'
 import { stallOf } from '../grading/examine.ts'
 import { withoutNeedless } from '../grading/reduction.ts'
-import { overheadOf } from './coverage.ts'
-import type { Executor } from './executor.ts'
+import { overheadOf } from '../grading/coverage.ts'
+import type { Executor } from '../grading/executor.ts'
 
 /** The further time to converge, for each operation. */
 const catchUpMs = 500

@@ -1,8 +1,8 @@
 /** Strategies that draw each case anew. */
 import type { Scenario } from '@lockstep/sim'
 import type { Call } from '../answer/program.ts'
-import type { Strategy } from './search.ts'
-import { type ValueDraws, Values } from './values.ts'
+import type { Strategy } from '../grading/extended-search.ts'
+import { type ValueDraws, Values } from '../generation/values.ts'
 
 const callsPerTurn = 500
 

@@ -23,11 +23,11 @@ import {
   addScattered,
   drawnCluster,
 } from './drawn-scripts.ts'
-import type { Executor } from './executor.ts'
+import type { Executor } from '../grading/executor.ts'
 import { firstDeliveries } from './features.ts'
 import { audit, burstOf, type Mutation, outage, smallMutation } from './mutations.ts'
-import type { Finding, Strategy } from './search.ts'
-import { Values } from './values.ts'
+import type { Finding, Strategy } from '../grading/extended-search.ts'
+import { Values } from '../generation/values.ts'
 
 /** Faults may still come this long after the last request, which is a usual round of gossip. */
 const settlingMs = 350

@@ -8,7 +8,7 @@ import {
   type ScriptedOperation,
   type ScriptedWork,
 } from '@lockstep/sim'
-import type { ValueDraws, Values } from '../extended/values.ts'
+import type { ValueDraws, Values } from './values.ts'
 
 /** Yields scenarios, and is given the run of each, from which it derives the next ones. */
 export type Generation<Result = void> = Generator<Script, Result, Run>

@@ -2,8 +2,8 @@ import type { Run, Scenario } from '@lockstep/sim'
 import { SubmissionError } from '../answer/submission-error.ts'
 import type { Program } from '../answer/program.ts'
 import type { Challenge, Runs, Trial } from '../challenge.ts'
-import { Executor } from '../extended/executor.ts'
-import { searchExtended } from '../extended/search.ts'
+import { Executor } from './executor.ts'
+import { type ExtendedRuns, searchExtended } from './extended-search.ts'
 import { syncMs } from '../generation/workload.ts'
 import { type Diagnosis, diagnose, diagnosisOfCall, isFailure, limits } from './examine.ts'
 import type { Budget, Progress, Report } from './report.ts'
@@ -228,7 +228,7 @@ class Grading {
     return undefined
   }
 
-  async #runExtended({ strategies }: Runs, budget: Budget): Promise<Outcome | undefined> {
+  async #runExtended({ strategies }: ExtendedRuns, budget: Budget): Promise<Outcome | undefined> {
     if (strategies === undefined || (budget.timeMs ?? budget.stepsMax) === undefined)
       return undefined
     const executor = new Executor(this.#challenge, this.#program)

@@ -5,6 +5,7 @@ import type { Program } from '../answer/program.ts'
 import type { ChallengeCard } from '../card.ts'
 import type { Challenge } from '../challenge.ts'
 import { furtherSeeds } from '../extended/samples.ts'
+import type { ExtendedRuns } from '../grading/extended-search.ts'
 import { withErrorReporting } from './error-reporting.ts'
 
 const lab = v.object({ name: v.string(), processes: v.function(), client: v.function() })
@@ -14,7 +15,7 @@ const seeds = 100
 export function labChallenge(card: ChallengeCard): Challenge {
   return {
     ...card,
-    runsOf: (program) => {
+    runsOf: (program): ExtendedRuns => {
       const own = labIn(program)
       const safe = own.experiments.filter(({ expect }) => expect.is === 'holds')
       const seeded = [parseScenario(own.scenario, [own])]

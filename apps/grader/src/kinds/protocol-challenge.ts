@@ -22,9 +22,9 @@ import type { Program } from '../answer/program.ts'
 import { formatValue } from '../answer/format-value.ts'
 import type { ChallengeCard } from '../card.ts'
 import type { Challenge, Runs } from '../challenge.ts'
-import type { Strategy } from '../extended/search.ts'
+import type { ExtendedRuns, Strategy } from '../grading/extended-search.ts'
 import { timedRuns } from '../extended/timed-runs.ts'
-import { protocolWalks } from '../extended/walks.ts'
+import { protocolWalks } from './walks.ts'
 import { generatedScenarios } from '../generation/generate.ts'
 import { type OperationSource, type Workload, workloadOf } from '../generation/workload.ts'
 import { withErrorReporting } from './error-reporting.ts'
@@ -84,7 +84,7 @@ function runsOf<Op extends NodeOperation>(
   card: ChallengeCard,
   exam: ProtocolExam<Op>,
   program: Program,
-): Runs {
+): ExtendedRuns {
   const { trials, seeded, services = {}, combinedSteps = 18_000 } = exam
   const stored = trials.map(({ scenario }) => scenario)
   const workload = workloadOf(exam, seeded, stored, Object.keys(services))

@@ -5,8 +5,9 @@ import { formatValue } from '../answer/format-value.ts'
 import type { Bilingual, ChallengeCard } from '../card.ts'
 import type { Challenge, Runs } from '../challenge.ts'
 import { drawnInputs, furtherSeeds } from '../extended/samples.ts'
-import type { ValueDraws } from '../extended/values.ts'
-import { ruleWalks } from '../extended/walks.ts'
+import type { ExtendedRuns } from '../grading/extended-search.ts'
+import type { ValueDraws } from '../generation/values.ts'
+import { ruleWalks } from './walks.ts'
 import type { ResultType } from './result-type.ts'
 
 /** The test suite of a rule challenge. */
@@ -96,7 +97,7 @@ export function ruleChallenge<Args extends readonly unknown[], Result>(
 function runsOf<Args extends readonly unknown[], Result>(
   exam: RuleExam<Args, Result>,
   callWith: (args: Args) => Call,
-): Runs {
+): ExtendedRuns {
   const { input, seeded } = exam
   return {
     strategies: () => [

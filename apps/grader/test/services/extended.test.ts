@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { Program } from '../../src/answer/program.ts'
+import type { ExtendedRuns } from '../../src/grading/extended-search.ts'
 import { grade } from '../../src/grading/grade.ts'
 import type { Budget } from '../../src/grading/report.ts'
 import { readGraderMessage } from '../../src/grading/report-schema.ts'
@@ -16,7 +17,7 @@ const timeout = 600_000
 function searched([id, , code]: Answer, seed: number, budget: Budget, onlyWalks = false) {
   const challenge = challengeOf(id)
   const runsOf = (program: Program) => {
-    const { trials, strategies } = challenge.runsOf(program)
+    const { trials, strategies }: ExtendedRuns = challenge.runsOf(program)
     return {
       trials: trials.slice(0, 1).map(({ scenario }) => ({ scenario: { ...scenario, faults: [] } })),
       seeded: [],

@@ -11,7 +11,7 @@ import {
 } from '@lockstep/sim'
 import { causalDelivery, growOnlyCounter, reliableBroadcast } from '../cards/gossip.ts'
 import type { Challenge, Trial } from '../../../challenge.ts'
-import type { ValueDraws } from '../../../extended/values.ts'
+import type { ValueDraws } from '../../../generation/values.ts'
 import { protocolChallenge } from '../../../kinds/protocol-challenge.ts'
 import { resultTypes } from '../../../kinds/result-type.ts'
 import { neverShrinks } from './never-shrinks.ts'

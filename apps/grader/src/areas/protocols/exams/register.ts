@@ -1,7 +1,7 @@
 import { judgeLinearizable, type RegisterOp, type RegisterValue, register } from '@lockstep/check'
 import type { History } from '@lockstep/process'
 import type { Judge, NodeOperation, OperationDraw } from '@lockstep/sim'
-import type { ValueDraws } from '../../../extended/values.ts'
+import type { ValueDraws } from '../../../generation/values.ts'
 import { read } from '../../scenarios.ts'
 
 /** Writes `value` to a register that starts at 0, or reads it. */

@@ -1,7 +1,7 @@
 import { countedOnce, type NodeOperation, nodeIds, uniqueAnswers } from '@lockstep/sim'
 import { atMostOnce, uniqueIds } from '../cards/retries.ts'
 import type { Challenge, Trial } from '../../../challenge.ts'
-import type { ValueDraws } from '../../../extended/values.ts'
+import type { ValueDraws } from '../../../generation/values.ts'
 import { protocolChallenge } from '../../../kinds/protocol-challenge.ts'
 import { resultTypes } from '../../../kinds/result-type.ts'
 import {

@@ -13,10 +13,10 @@ import type { Program } from '../answer/program.ts'
 import type { Challenge, Trial } from '../challenge.ts'
 import type { Workload } from '../generation/workload.ts'
 import { examine, limits } from '../grading/examine.ts'
-import type { ProtocolSearch } from '../kinds/protocol-search.ts'
-import type { Executor } from './executor.ts'
-import type { Finding, Strategy } from './search.ts'
-import { Values } from './values.ts'
+import type { ProtocolSearch } from './protocol-search.ts'
+import type { Executor } from '../grading/executor.ts'
+import type { Finding, Strategy } from '../grading/extended-search.ts'
+import { Values } from '../generation/values.ts'
 
 /** Each turn begins a new search, which bounds its memory, and the time by which it can overrun a budget. */
 const stepsPerTurn = 6_000

@@ -1,7 +1,7 @@
 import { type Lab, platformTurn, type Run, run } from '@lockstep/sim'
 import { Program } from '../answer/program.ts'
 import type { Challenge, Trial } from '../challenge.ts'
-import { diagnose, limits } from '../grading/examine.ts'
+import { diagnose, limits } from './examine.ts'
 import { Coverage } from './coverage.ts'
 
 /** Beyond this many operations, a right answer may need more than one step's work, or larger messages. */

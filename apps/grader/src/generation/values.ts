@@ -1,4 +1,4 @@
-import { Choices } from '../generation/choices.ts'
+import { Choices } from './choices.ts'
 
 /** Draws the values of one run or one call. They resemble each other, so that careless keys and digests collide. */
 export interface ValueDraws {

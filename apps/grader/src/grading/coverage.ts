@@ -1,6 +1,6 @@
 import { dropReasons, type TraceEvent } from '@lockstep/process'
 import type { Run } from '@lockstep/sim'
-import type { ExtendedCoverage } from '../grading/report.ts'
+import type { ExtendedCoverage } from './report.ts'
 
 const setUpSteps = 30
 /** With this many operations, a step takes about twice as long. */

@@ -4,9 +4,9 @@
  */
 import { systemClock } from '@lockstep/process'
 import type { Call } from '../answer/program.ts'
-import type { Challenge, Trial } from '../challenge.ts'
+import type { Challenge, Runs, Trial } from '../challenge.ts'
 import { Choices } from '../generation/choices.ts'
-import type { Budget, Progress } from '../grading/report.ts'
+import type { Budget, Progress } from './report.ts'
 import type { Executor } from './executor.ts'
 
 /** A wrong call, or a failing trial. A schedule comes with the challenge whose lab knows its requests. */
@@ -20,6 +20,11 @@ export interface Strategy {
   readonly weight: number
   /** Searches for some milliseconds. A strategy that takes no step is not asked again. */
   turn(executor: Executor, choices: Choices): Promise<Finding | undefined>
+}
+
+/** Each kind of challenge adds its strategies to the runs of its exam. */
+export interface ExtendedRuns extends Runs {
+  readonly strategies?: () => readonly Strategy[]
 }
 
 const progressParts = 1_000
