@@ -1,6 +1,6 @@
+import { type ChallengeCard, codeLengthMax, starterOf } from '@lockstep/grader/internal'
 import { decodeLink } from '@lockstep/sim'
 import { type Accessor, createEffect, createMemo, createSignal } from 'solid-js'
-import { type ChallengeCard, codeLengthMax, starterOf } from '../../challenges/card.ts'
 import { useApp } from '../app/context.ts'
 import { challengeTexts } from '../app/challenge-texts.ts'
 import { language } from '../texts.ts'
@@ -42,6 +42,11 @@ export function createSource(card: ChallengeCard): Source {
       view.setChallenge({ challenge: card.id, link: undefined })
     },
   }
+}
+
+/** The name under which the code is downloaded. */
+export function fileNameOf({ id }: ChallengeCard): string {
+  return id === 'blank' ? 'my-protocol.ts' : `${id}.ts`
 }
 
 function codeIn(link: string | undefined): string | undefined {

@@ -1,19 +1,25 @@
+import {
+  type Budget,
+  type GraderMessage,
+  noResultReport,
+  type Progress,
+  readGraderMessage,
+  Watchdog,
+} from '@lockstep/grader/internal'
 import graderPath from 'virtual:grader'
-import { type Progress, noResultReport } from '../../../challenges/grading/report.ts'
-import { type GraderMessage, readGraderMessage } from '../../../challenges/grading/report-schema.ts'
-import { Watchdog } from '../../../challenges/grading/watchdog.ts'
 
 /** A grading request. */
 export interface Submission {
   readonly id: string
   readonly code: string
   readonly firstSeed: number
+  readonly budget: Budget
 }
 
 export type GradingResult = Extract<GraderMessage, { readonly report: unknown }>
 
 const startMsMax = 60_000
-/** A grader sends one message per run, plus a few thousand heartbeats. */
+/** A grader sends a few thousand messages, however many runs it makes. */
 const messagesMax = 50_000
 
 let graderText: string | undefined
@@ -61,11 +67,13 @@ export class Sandbox {
         watchdog = new Watchdog(giveUp)
         this.#shutdown.signal.addEventListener('abort', () => resolve(undefined))
         this.#channel.port1.onmessage = ({ data }) => {
-          watchdog?.feed()
           const message = ++messages > messagesMax ? undefined : readGraderMessage(data)
           if (message === undefined) giveUp('unreadable')
           else if ('report' in message) resolve(message)
-          else onProgress(message.progress)
+          else {
+            watchdog?.feed(message.progress)
+            onProgress(message.progress)
+          }
         }
         this.#channel.port1.postMessage(submission)
       })
