@@ -4,7 +4,7 @@ import { ExploreError } from './explore-error.ts'
 export const movesMax = 500
 
 /** The servers never stop sending. */
-export class EndlessRound extends ExploreError {
+export class EndlessRoundError extends ExploreError {
   constructor() {
     const text = `The nodes are not quiet after ${movesMax} messages. Give the lab a level that bounds this.`
     super('bad-search', text)
@@ -13,6 +13,6 @@ export class EndlessRound extends ExploreError {
 
 /** Throws any other error again. */
 export function ignoreEndless(error: unknown): undefined {
-  if (error instanceof EndlessRound) return undefined
+  if (error instanceof EndlessRoundError) return undefined
   throw error
 }

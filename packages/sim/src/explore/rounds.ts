@@ -20,7 +20,7 @@
  */
 import type { Bounds, SetupEvent } from '../lab/exploring.ts'
 import type { InvariantViolation } from '../lab/invariant-violation.ts'
-import { EndlessRound, movesMax } from './endless-round.ts'
+import { EndlessRoundError, movesMax } from './endless-round.ts'
 import { ExploreError } from './explore-error.ts'
 import type { Batch, HeldMessages } from './held-messages.ts'
 import type { Input } from './inputs.ts'
@@ -397,7 +397,7 @@ export class Rounds {
       // A stimulus that would exceed a bound does not happen, and such a message is lost.
       return input.event.do === 'deliver' && this.#deliverFrom(head, before)
     }
-    if (this.#moves.push({ input, to }) > movesMax) throw new EndlessRound()
+    if (this.#moves.push({ input, to }) > movesMax) throw new EndlessRoundError()
     const { states } = this
     const from = states[input.nodeIndex] as NodeState
     const queue = this.#queue
