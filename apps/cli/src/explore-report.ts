@@ -1,34 +1,23 @@
 import { counted } from '@lockstep/process/internal'
-import type { Exploration, RandomSummary, SearchSummary } from '@lockstep/sim'
+import type { Exploration, SearchSummary, SwarmSummary } from '@lockstep/sim'
 import { labelled } from './terminal/output.ts'
 
 /** The rows below the verdict: what the searches tried, and the rounds of a counterexample. */
-export function explorationRows(result: Exploration, seconds: number, seed: number): string[][] {
-  const { counterexample, bounds, config, states, steps, depth, hidden } = result
-  const { searches = [], random = [] } = result
-  const all = [...searches, ...random]
-  const finder = all.find(({ end }) => end === 'counterexample')
-  const space = [
-    ['Bounds', pairsText(bounds)],
-    ...labelled('Settings', Object.keys(config).length > 0 ? [pairsText(config)] : []),
-  ]
-  const randomSteps = random.reduce((sum, one) => sum + one.steps, 0)
-  const exhaustive =
-    searches.length > 0 ? `${counted(states, 'state')}, depth ${depth}, ${steps} steps, ` : ''
+export function explorationRows(result: Exploration, seconds: number): string[][] {
+  const { counterexample, states, steps, depth, hidden, swarm } = result
+  const hasRuns = swarm !== undefined && swarm.runs > 0
   return [
-    ...(all.length < 2 || finder === undefined
-      ? []
-      : [['Found by', `the search '${finder.name}'`]]),
-    ...(searches.length === 1 || finder !== undefined
-      ? space
-      : labelled('Searches', searches.map(searchText))),
-    ['Search', `${exhaustive}${seconds.toFixed(1)} s`],
+    ...searchRows(result),
+    [
+      'Search',
+      `${counted(states, 'state')}, depth ${depth}, ${steps} steps, ${seconds.toFixed(1)} s`,
+    ],
     ...(counterexample === undefined ? coverageRows(result) : []),
-    ...labelled('Repeat', randomSteps > 0 ? [`--seed ${seed} --steps ${randomSteps}`] : []),
     ...labelled(
       'Not seen',
       hidden.map((what) => `${what}; such states count as different`),
     ),
+    ...labelled('Swarm', hasRuns ? swarmLines(swarm) : []),
     ...labelled(
       'Rounds',
       (counterexample?.rounds ?? []).map((round, index) => `${index + 1}. ${round}`),
@@ -36,31 +25,39 @@ export function explorationRows(result: Exploration, seconds: number, seed: numb
   ]
 }
 
-function coverageRows({ searches = [], random = [], leavesOut }: Exploration): string[][] {
+function searchRows({ bounds, config, searches = [], swarm }: Exploration): string[][] {
+  if (swarm?.failingSeed !== undefined)
+    return [['Found by', `the swarm, with seed ${swarm.failingSeed}`]]
+  const finder = searches.find(({ end }) => end === 'counterexample')
+  const space = [
+    ['Bounds', pairsText(bounds)],
+    ...labelled('Settings', Object.keys(config).length > 0 ? [pairsText(config)] : []),
+  ]
+  if (searches.length < 2) return space
+  return finder === undefined
+    ? labelled('Searches', searches.map(searchText))
+    : [['Found by', `the search '${finder.name}'`], ...space]
+}
+
+function coverageRows({ searches = [], runs = 0, leavesOut }: Exploration): string[][] {
   const happened = new Map<string, number>()
   for (const [kind, count] of searches.flatMap((one) => Object.entries(one.happened ?? {})))
     happened.set(kind, count + (happened.get(kind) ?? 0))
-  const hasSwarm = random.some(({ name, runs }) => name === 'swarm' && runs > 0)
-  const scope = hasSwarm && leavesOut.length > 0 ? ['by all searches but the swarm:'] : []
   return [
-    ...labelled('Happened', searches.length > 0 ? [amountsText(Object.fromEntries(happened))] : []),
-    ...random.flatMap((one) =>
-      labelled(one.name === 'swarm' ? 'Swarm' : 'Random', randomLines(one)),
-    ),
-    ...labelled('Left out', [...scope, ...leavesOut]),
+    ['Happened', amountsText(Object.fromEntries(happened))],
+    ...labelled('Left out', [...(runs > 0 ? ['by the exhaustive searches:'] : []), ...leavesOut]),
   ]
 }
 
-function randomLines({ runs, starts, undecided, reached, happened }: RandomSummary): string[] {
-  const counts = [
-    counted(runs, 'run'),
-    ...(starts > 0 ? [`short searches from ${counted(starts, 'state')}`] : []),
-    ...(undecided > 0 ? [`${undecided} undecided`] : []),
-  ]
+function swarmLines(swarm: SwarmSummary): string[] {
+  const { firstSeed, steps, runs, operations, unknown, runsWithoutSuccess, happened } = swarm
   return [
-    counts.join(', '),
-    ...(Object.keys(reached).length > 0 ? [`in one run up to: ${amountsText(reached)}`] : []),
-    `happened: ${amountsText(happened)}`,
+    `${counted(runs, 'run')}, ${counted(operations, 'operation')}; repeat them with --seed ${firstSeed} --steps ${steps}`,
+    `injected: ${amountsText(happened)}`,
+    ...(unknown === undefined ? [] : [`${unknown.runs} undecided: ${unknown.text}`]),
+    ...(runsWithoutSuccess > 0
+      ? [`no operation succeeded in ${counted(runsWithoutSuccess, 'run')}`]
+      : []),
   ]
 }
 

@@ -47,13 +47,13 @@ export function addExplore(program: Command): void {
   const command = program
     .command('explore')
     .description(
-      'Searches a lab for a violation: all runs within small bounds, and random runs beyond them.',
+      'Searches a lab for a violation: all runs within small bounds, and its swarm beyond them.',
     )
     .argument('<lab>', "a lab that 'lockstep list' shows, or a file such as ./my-lab.ts")
     .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
     .option(
       '--search <name>',
-      "only this one of the lab's searches, or 'random' or 'swarm'; may be given more than once",
+      "only this one of the lab's searches; may be given more than once",
       repeated,
     )
   for (const [name, text] of Object.entries(boundFlags)) {
@@ -65,17 +65,17 @@ export function addExplore(program: Command): void {
     .option('--depth <number>', 'the most rounds of a run', integerBetween(1, 10_000))
     .option(
       '--seconds <number>',
-      'the limit of time; by default random runs take 60, and exhaustive searches up to 180 more',
+      'the limit of time; by default the swarm takes 60, and the exhaustive searches up to 180 more',
       integerBetween(1, 1_000_000),
     )
     .option(
       '--steps <number>',
-      'end the random runs after this many steps, on any machine',
-      integerBetween(1, Number.MAX_SAFE_INTEGER),
+      'end the swarm after this many steps, on any machine; 0 leaves it out',
+      integerBetween(0, Number.MAX_SAFE_INTEGER),
     )
     .option(
       '--seed <number>',
-      'the seed of the random runs; 1 by default',
+      "the swarm's first seed; 1 by default",
       integerBetween(0, 2 ** 32 - 1),
     )
     .option('--memory <MiB>', 'the limit of memory', integerBetween(64, 1_000_000), 2048)
@@ -117,7 +117,7 @@ async function exploreCommand(source: string, flags: ExploreFlags): Promise<void
     printTable([
       ['Verdict', `${found}, ${asExpected ? met : `but ${expectationText(expected.is)}`}`],
       ['', verdict.text],
-      ...explorationRows(result, seconds, flags.seed ?? 1),
+      ...explorationRows(result, seconds),
       ...(replay === undefined ? [] : replayRows(replay)),
     ])
   }
@@ -136,25 +136,20 @@ function optionsOf(flags: ExploreFlags, began: number): ExploreOptions {
     config: flags.set ?? {},
     ...(flags.depth !== undefined && { depthMax: flags.depth }),
     ...(flags.seconds !== undefined && { timeoutMs: flags.seconds * 1000 }),
-    withRandomRuns: !isChosen,
+    withSwarm: !isChosen || (flags.seed ?? flags.steps) !== undefined,
     ...(flags.seed !== undefined && { seed: flags.seed }),
     ...(flags.steps !== undefined && { stepsMax: flags.steps }),
     memoryBytesMax: flags.memory * 2 ** 20,
-    onViolation: ({ invariant, text }) => {
-      noteAt = Infinity
-      printDiagnostic(
-        `Found a violation of '${invariant}': ${text}. Preparing a short counterexample.`,
-      )
-    },
+    onShrink: ({ text }) =>
+      printDiagnostic(`Found a violation in the swarm: ${text}. Shrinking its run.`),
     onProgress: ({ depth, states, runs }) => {
       const now = performance.now()
       if (now < noteAt) return
       noteAt = now + progressEveryMs
-      const parts = [
-        ...(states > 0 ? [`complete up to depth ${depth}, ${states} states`] : []),
-        ...(runs === undefined ? [] : [counted(runs, 'random run')]),
-      ]
-      printDiagnostic(`${Math.round((now - began) / 1000)} s: ${parts.join(', ')}`)
+      const sampled = runs === undefined ? '' : `, ${counted(runs, 'run')} of the swarm`
+      printDiagnostic(
+        `${Math.round((now - began) / 1000)} s: complete up to depth ${depth}, ${states} states${sampled}`,
+      )
     },
   }
 }

@@ -19,8 +19,8 @@ export type {
   Counterexample,
   Exploration,
   ExploreProgress,
-  RandomSummary,
   SearchSummary,
+  SwarmSummary,
 } from './explore/exploration.ts'
 export { blankScenario } from './experiment/blank.ts'
 export type { Section, Setting, SettingOption } from './experiment/setting.ts'

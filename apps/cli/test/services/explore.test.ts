@@ -6,15 +6,14 @@ describe('explore', () => {
   test('a counterexample replays to the same violation from its file and its link', async () => {
     await inDirectory(async (cwd) => {
       const args = ['explore', 'raft', '--flaw', 'heal-as-follower', '--json']
-      const { code, stdout, stderr } = await lockstep(args, { cwd })
+      const { code, stdout } = await lockstep(args, { cwd })
       const { verdict, found, ...report } = JSON.parse(stdout)
       expect(code).toBe(0)
-      expect(stderr).toContain('Found a violation')
       expect(report).toMatchObject({
         end: 'counterexample',
         asExpected: true,
         bounds: { nodes: 2 },
-        random: [{ name: 'random' }, { name: 'swarm' }],
+        swarm: { firstSeed: 1 },
         searches: expect.arrayContaining([
           expect.objectContaining({ name: 'two-voters', end: 'counterexample' }),
         ]),
@@ -43,11 +42,10 @@ describe('explore', () => {
       /no violation found, as expected[^]*of 2 searches[^]*votes: exhausted/,
     ],
     [
-      '--search random --steps 3000',
+      '--search two-voters --steps 1',
       0,
-      /no violation found[^]*happened: [^]*--seed 1 --steps 3\d{3}/,
+      /swarm found no violation in 1 run[^]*--seed 1 --steps \d+[^]*injected: /,
     ],
-    ['--search votes --seed 2', 2, /only to the searches 'random' and 'swarm'/],
     ['--search vote', 2, /no search 'vote'. It has: bootstrap/],
     [
       '--flaw vote-twice --bound cuts=0',

@@ -30,7 +30,9 @@ export async function confirmed(executor: Executor, run: Run): Promise<Trial | u
   const { scenario } = failing
   if (result === 'error') return { scenario }
   const runsMax = Math.min(400, reductionSteps / (failing.steps + overheadOf(failing)))
+  let done = 0
   const small = await withoutNeedless(scenario, runsMax, async (smaller) => {
+    executor.onProgress({ stage: 'shrinking', done: done++, of: Math.ceil(runsMax) })
     const other = await executor.run({ scenario: smaller })
     return executor.resultOf(other) === result && checkerOf(other) === checkerOf(failing)
   })

@@ -19,10 +19,6 @@ export class Coverage implements ExtendedCoverage {
   overhead = 0
   readonly faults: Record<string, number> = {}
 
-  add(kind: string, count = 1): void {
-    if (count > 0) this.faults[kind] = (this.faults[kind] ?? 0) + count
-  }
-
   addRun(run: Run): void {
     const { trace, steps } = run
     this.runs++
@@ -36,27 +32,31 @@ export class Coverage implements ExtendedCoverage {
     for (let row = 0; row < trace.length; row++) {
       const event = trace.event(row)
       const { kind, node, peer, value, at } = event
-      if (kind === 'invoke' && inFlight++ > 0) this.add('overlaps')
+      if (kind === 'invoke' && inFlight++ > 0) this.#add('overlaps')
       else if (kind === 'ok' || kind === 'fail' || kind === 'info') inFlight--
       else if (kind === 'cut') cutAt = at
       else if (kind === 'drop' && dropReasons[value] === 'cut' && countedCutAt < cutAt) {
         countedCutAt = cutAt
-        this.add('partitions')
+        this.#add('partitions')
       } else if (kind === 'slow' || kind === 'stall') {
         const place = kind === 'slow' ? `${node}>${peer}` : `${node}`
         if (value > 0) unmet.add(place)
         else unmet.delete(place)
       } else if (kind === 'send' && unmet.size > 0 && unmet.delete(`${node}>${peer}`))
-        this.add('delays')
-      else if (kind === 'append' && unmet.delete(`${node}`)) this.add('stalls')
+        this.#add('delays')
+      else if (kind === 'append' && unmet.delete(`${node}`)) this.#add('stalls')
       else this.#addEvent(event)
     }
   }
 
+  #add(kind: string): void {
+    this.faults[kind] = (this.faults[kind] ?? 0) + 1
+  }
+
   #addEvent({ kind, value }: TraceEvent): void {
-    if (kind === 'crash') this.add(value > 0 ? 'partialWrites' : 'crashes')
-    else if (kind === 'duplicate') this.add('duplicates')
-    else if (kind === 'pause') this.add('pauses')
-    else if (kind === 'drop' && dropReasons[value] === 'loss') this.add('losses')
+    if (kind === 'crash') this.#add(value > 0 ? 'partialWrites' : 'crashes')
+    else if (kind === 'duplicate') this.#add('duplicates')
+    else if (kind === 'pause') this.#add('pauses')
+    else if (kind === 'drop' && dropReasons[value] === 'loss') this.#add('losses')
   }
 }

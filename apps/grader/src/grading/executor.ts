@@ -3,6 +3,7 @@ import { Program } from '../answer/program.ts'
 import type { Challenge, Trial } from '../challenge.ts'
 import { diagnose, limits } from './examine.ts'
 import { Coverage } from './coverage.ts'
+import type { Progress } from './report.ts'
 
 /** Beyond this many operations, a right answer may need more than one step's work, or larger messages. */
 const smallOperationsMax = 40
@@ -14,9 +15,11 @@ export class Executor {
   readonly program: Program
   readonly lab: Lab
   readonly coverage: Coverage = new Coverage()
+  readonly onProgress: (progress: Progress) => void
   readonly #turn = platformTurn()
 
-  constructor(challenge: Challenge, program: Program) {
+  constructor(challenge: Challenge, program: Program, onProgress: (progress: Progress) => void) {
+    this.onProgress = onProgress
     this.challenge = challenge
     this.program = program
     this.lab = challenge.labOf(program)
@@ -44,17 +47,13 @@ export class Executor {
   }
 
   /** Whether the solution fails too, so that the trial is outside of the challenge's fault model. */
-  async failsSolution(trial: Trial, challenge: Challenge = this.challenge): Promise<boolean> {
+  async failsSolution(trial: Trial): Promise<boolean> {
+    const { challenge } = this
     const solution = new Program(challenge.solution)
     const lab = challenge.labOf(solution)
     if (lab.name !== trial.scenario.lab) return false
     const { verdict } = await this.#run(lab, trial, solution)
-    if (solution.mistake !== undefined) return true
-    // The history lacks the requests of a schedule, so only the search's own checker counts, which names a step.
-    return (
-      verdict.is === 'violated' &&
-      (trial.scenario.schedule === undefined || verdict.step !== undefined)
-    )
+    return solution.mistake !== undefined || verdict.is === 'violated'
   }
 
   #run(lab: Lab, { scenario, demands = [] }: Trial, program: Program): Promise<Run> {

@@ -4,15 +4,13 @@
  */
 import { systemClock } from '@lockstep/process'
 import type { Call } from '../answer/program.ts'
-import type { Challenge, Runs, Trial } from '../challenge.ts'
+import type { Runs, Trial } from '../challenge.ts'
 import { Choices } from '../generation/choices.ts'
-import type { Budget, Progress } from './report.ts'
+import type { Budget } from './report.ts'
 import type { Executor } from './executor.ts'
 
-/** A wrong call, or a failing trial. A schedule comes with the challenge whose lab knows its requests. */
-export type Finding =
-  | { readonly call: Call }
-  | { readonly trial: Trial; readonly searched?: Challenge }
+/** A wrong call, or a failing trial. */
+export type Finding = { readonly call: Call } | { readonly trial: Trial }
 
 /** One way to look for a failure. */
 export interface Strategy {
@@ -34,9 +32,8 @@ export async function searchExtended(
   strategies: readonly Strategy[],
   seed: number,
   { timeMs = Number.POSITIVE_INFINITY, stepsMax = Number.POSITIVE_INFINITY }: Budget,
-  onProgress: (progress: Progress) => void,
 ): Promise<Finding | undefined> {
-  const { coverage, program } = executor
+  const { coverage, program, onProgress } = executor
   const choices = new Choices(seed)
   const startedAt = systemClock.elapsed()
   const queue = strategies.map((strategy) => ({ strategy, used: 0 }))

@@ -231,25 +231,16 @@ class Grading {
   async #runExtended({ strategies }: ExtendedRuns, budget: Budget): Promise<Outcome | undefined> {
     if (strategies === undefined || (budget.timeMs ?? budget.stepsMax) === undefined)
       return undefined
-    const executor = new Executor(this.#challenge, this.#program)
-    const report = (progress: Progress): void => this.#reportProgress(progress)
-    const finding = await searchExtended(
-      executor,
-      strategies(),
-      this.tried.firstSeed,
-      budget,
-      report,
+    const executor = new Executor(this.#challenge, this.#program, (progress) =>
+      this.#reportProgress(progress),
     )
+    const finding = await searchExtended(executor, strategies(), this.tried.firstSeed, budget)
     const { runs, steps, faults } = executor.coverage
     if (steps > 0) this.tried.extended = { runs, steps, faults }
     if (finding === undefined) return undefined
     if ('call' in finding)
       return { ...diagnosisOfCall(this.#challenge.goals, finding.call), output: [] }
-    const { trial, searched } = finding
-    if (searched !== undefined) {
-      const outcome = await new Runner(searched, this.#program, report).explainFailure(trial)
-      return { ...outcome, isFoundBySearch: true }
-    }
+    const { trial } = finding
     const isSeeded = this.#challenge.isProtocol !== true
     const scenario = isSeeded ? await this.#runner.shrunk(trial.scenario) : trial.scenario
     return { ...(await this.#runner.explainFailure({ ...trial, scenario })), isGenerated: true }

@@ -22,11 +22,10 @@ import type { Program } from '../answer/program.ts'
 import { formatValue } from '../answer/format-value.ts'
 import type { ChallengeCard } from '../card.ts'
 import type { Challenge, Runs } from '../challenge.ts'
-import type { ExtendedRuns, Strategy } from '../grading/extended-search.ts'
+import type { ExtendedRuns } from '../grading/extended-search.ts'
 import { timedRuns } from '../extended/timed-runs.ts'
-import { protocolWalks } from './walks.ts'
 import { generatedScenarios } from '../generation/generate.ts'
-import { type OperationSource, type Workload, workloadOf } from '../generation/workload.ts'
+import { type OperationSource, workloadOf } from '../generation/workload.ts'
 import { withErrorReporting } from './error-reporting.ts'
 import type { ResultType } from './result-type.ts'
 import { type ProtocolSearch, searchOf } from './protocol-search.ts'
@@ -46,8 +45,6 @@ export interface ProtocolExam<Op extends NodeOperation>
   readonly search?: ProtocolSearch<Op>
   /** How many simulator steps the generated combinations of faults may take in all. 18,000 by default. */
   readonly combinedSteps?: number
-  /** Whether safety must hold whenever timers fire, which rules out leases. Only then do random walks fire any. */
-  readonly isAsynchronous?: boolean
   /** Whether duplicate client requests are dropped before they reach the submission. */
   readonly dropsDuplicates?: boolean
   /** Auxiliary servers, by id. */
@@ -74,50 +71,23 @@ export function protocolChallenge<Op extends NodeOperation>(
   return {
     ...card,
     isProtocol: true,
-    runsOf: (program) => runsOf(card, exam, program),
+    runsOf: (program) => runsOf(exam, program),
     callsOf: () => [],
     labOf: (program) => withErrorReporting(labOf(card, exam, program), program),
   }
 }
 
-function runsOf<Op extends NodeOperation>(
-  card: ChallengeCard,
-  exam: ProtocolExam<Op>,
-  program: Program,
-): ExtendedRuns {
+function runsOf<Op extends NodeOperation>(exam: ProtocolExam<Op>, program: Program): ExtendedRuns {
   const { trials, seeded, services = {}, combinedSteps = 18_000 } = exam
   const stored = trials.map(({ scenario }) => scenario)
   const workload = workloadOf(exam, seeded, stored, Object.keys(services))
   return {
     ...(workload && {
       generate: () => generatedScenarios(workload, combinedSteps),
-      strategies: () => [...timedRuns(workload, program.numbers), ...walksOf(card, exam, workload)],
+      strategies: () => timedRuns(workload, program.numbers),
     }),
     ...exam,
   }
-}
-
-/** A walk loses and reorders messages, takes every reply for a success, and cannot tell a service's timers apart. */
-function walksOf<Op extends NodeOperation>(
-  card: ChallengeCard,
-  exam: ProtocolExam<Op>,
-  workload: Workload,
-): readonly Strategy[] {
-  const { isAsynchronous = false, nodeOf = ({ node }) => node, isRefusal, dropsDuplicates } = exam
-  const { hasLosses, services, empty } = workload
-  if (!hasLosses || empty.net?.fifo === true || isRefusal || services.length > 0) return []
-  // The workload's operations are those of this exam.
-  const walks = protocolWalks({
-    workload,
-    isAsynchronous,
-    isRetried: (op, nodes) => dropsDuplicates !== true && nodeOf(op as Op, 1, nodes) === op.node,
-    labOf: (search, program) =>
-      withErrorReporting(
-        labOf(card, { ...exam, search: search as ProtocolSearch<Op> }, program),
-        program,
-      ),
-  })
-  return [walks]
 }
 
 function labOf<Op extends NodeOperation>(

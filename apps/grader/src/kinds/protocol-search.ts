@@ -30,8 +30,6 @@ export function searchOf<Op extends NodeOperation>(
   const attempts = operations.map(([, count], id) => [`operation ${id}`, count] as const)
   return {
     bounds: { timeouts: 0, ...bounds, ...Object.fromEntries(attempts) },
-    // Random walks keep these bounds too: a further attempt could be outside of the fault model.
-    drawSpace: () => ({}),
     requests: (process) => requests.filter(({ node }) => node === nodeOf(process)),
     timer: () => ({ counts: 'timeouts' }),
     look: () => null,

@@ -7,7 +7,6 @@ import type { Challenge, Runs } from '../challenge.ts'
 import { drawnInputs, furtherSeeds } from '../extended/samples.ts'
 import type { ExtendedRuns } from '../grading/extended-search.ts'
 import type { ValueDraws } from '../generation/values.ts'
-import { ruleWalks } from './walks.ts'
 import type { ResultType } from './result-type.ts'
 
 /** The test suite of a rule challenge. */
@@ -103,7 +102,6 @@ function runsOf<Args extends readonly unknown[], Result>(
     strategies: () => [
       ...(input ? [drawnInputs((values) => callWith(input(values)))] : []),
       furtherSeeds(seeded, { hasSolution: true }),
-      ...seeded.slice(0, 1).map(ruleWalks),
     ],
     ...exam,
   }

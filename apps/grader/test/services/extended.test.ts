@@ -13,8 +13,8 @@ import { unusualStructures } from './unusual-structures.ts'
 const isLong = process.env['LOCKSTEP_LONG'] === '1'
 const timeout = 600_000
 
-/** Grades by one stored scenario without its faults, and then by the extended search, or only by its walks. */
-function searched([id, , code]: Answer, seed: number, budget: Budget, onlyWalks = false) {
+/** Grades by one stored scenario without its faults, and then by the extended search. */
+function searched([id, , code]: Answer, seed: number, budget: Budget, onProgress?) {
   const challenge = challengeOf(id)
   const runsOf = (program: Program) => {
     const { trials, strategies }: ExtendedRuns = challenge.runsOf(program)
@@ -22,10 +22,10 @@ function searched([id, , code]: Answer, seed: number, budget: Budget, onlyWalks 
       trials: trials.slice(0, 1).map(({ scenario }) => ({ scenario: { ...scenario, faults: [] } })),
       seeded: [],
       seeds: 0,
-      strategies: () => strategies?.().slice(onlyWalks ? -1 : 0) ?? [],
+      strategies,
     }
   }
-  return grade({ ...challenge, runsOf }, new Program(code), seed, undefined, budget)
+  return grade({ ...challenge, runsOf }, new Program(code), seed, onProgress, budget)
 }
 
 describe.for(isLong ? [1, 2, 3] : [1])('from seed %i', (seed) => {
@@ -72,16 +72,14 @@ test('a seed and the steps repeat a timed search, which counts only faults of th
     expect(tried.extended?.faults[kind]).toBeUndefined()
 })
 
-test('a walk finds a missing sync, and its schedule is replayed', async () => {
+test('a violation is announced before its run is shrunk', async () => {
+  const stages = new Set()
   const answer = edited('at-most-once', 'does not sync', 'await self.sync()', '')
-  expect(await searched(answer, 1, { stepsMax: 50_000 }, true)).toMatchObject({
-    result: 'unsafe',
-    isFoundBySearch: true,
-    recording: {},
-  })
+  await searched(answer, 1, { stepsMax: 500_000 }, ({ stage }) => stages.add(stage))
+  expect([...stages].slice(-2)).toEqual(['extended', 'shrinking'])
 })
 
-test.runIf(isLong).for([
+test.for([
   ['for a peer', "await self.ask(self.peers[0], 'Hello')", 'availability'],
   ['for ever', 'await new Promise(() => {})', 'progress'],
 ])('a node that waits %s after a restart makes no progress', { timeout }, async ([, wait, by]) => {

@@ -116,6 +116,22 @@ describe('a search with a flaw', () => {
   })
 })
 
+test('a second read at a node is no retry of the first, so both get a response', async () => {
+  const served = new Set<string>()
+  const judge: Exploring['judge'] = ({ node, replies }) =>
+    void (
+      replies.length > 0 &&
+      served.add(`${node} ${replies.map((one) => Reflect.get(one, 're')).join()}`)
+    )
+  const lab = { ...raftLab, exploring: { ...exploring, judge } }
+  const { searches } = await explore(lab, {
+    searches: ['overlapping-reads'],
+    bounds: { writes: 0 },
+  })
+  expect(searches?.[0]?.happened?.['overlaps']).toBeGreaterThan(0)
+  expect([...served].filter((one) => one.startsWith('n2'))).toHaveLength(2)
+})
+
 test('a search refuses lease reads, which depend on time', async () => {
   const config = { reads: 'lease', checkQuorum: true } as const
   await expect(explore(raftLab, { config })).rejects.toMatchObject({ code: 'bad-search' })

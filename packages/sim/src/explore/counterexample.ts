@@ -1,5 +1,6 @@
 import { type NodeId, unreachable, type Verdict } from '@lockstep/process'
 import { counted } from '@lockstep/process/internal'
+import type { InvariantViolation } from '../lab/invariant-violation.ts'
 import type { Lab } from '../lab/lab.ts'
 import { execute } from '../execution.ts'
 import type { Scenario, ScheduledEvent } from '../scenario.ts'
@@ -7,7 +8,7 @@ import { scheduleEndMs } from '../schedule.ts'
 import type { Counterexample } from './exploration.ts'
 import { ExploreError } from './explore-error.ts'
 import type { Input } from './inputs.ts'
-import type { Deviation, FailingRun, Round } from './round.ts'
+import type { Deviation, Round } from './rounds.ts'
 
 type Path = readonly Round[]
 
@@ -19,7 +20,8 @@ type Path = readonly Round[]
 export async function confirmByReplay<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   base: Scenario<Config, Op>,
-  { path, violation: { invariant, text } }: FailingRun,
+  path: Path,
+  { invariant, text }: InvariantViolation,
 ): Promise<{ readonly counterexample: Counterexample<Config, Op>; readonly verdict: Verdict }> {
   const schedule = scheduleOf(path)
   const endMs = scheduleEndMs(schedule)

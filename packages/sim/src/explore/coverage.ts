@@ -1,7 +1,7 @@
 /** Says in words what searches have covered, and what they have left out. */
 import type { Verdict } from '@lockstep/process'
 import { counted } from '@lockstep/process/internal'
-import type { Exploration, RandomSummary, SearchSummary } from './exploration.ts'
+import type { Exploration, SearchSummary, SwarmSummary } from './exploration.ts'
 import { totalOf } from './search-set.ts'
 
 /** The bounds of every search, with their nouns in the singular and the plural. */
@@ -29,32 +29,20 @@ const behaviours = {
   partialWrites: 'crashes that keep a part of the unsynced writes',
 }
 
-/** The behaviours that no round of these searches had. `own` are those that the lab names. */
-export function leftOutBy(
-  searches: readonly SearchSummary<unknown>[],
-  random: readonly RandomSummary[],
-  own: readonly string[],
-): readonly string[] {
-  const inRounds = [
-    ...searches,
-    ...random.filter(({ name, runs }) => name === 'random' && runs > 0),
-  ]
-  if (inRounds.length === 0) return []
+/** The behaviours that none of these searches has covered. */
+export function leftOutBy(searches: readonly SearchSummary<unknown>[]): readonly string[] {
   const missing = Object.entries(behaviours).flatMap(([name, text]) => {
-    if (inRounds.some((one) => (one.happened?.[name] ?? 0) > 0 && one.reached[name] !== 0))
-      return []
-    const isOff = searches.length > 0 && searches.every(({ bounds }) => bounds[name] === 0)
+    if (searches.some((one) => provenAmount(one, name) > 0)) return []
+    const isOff = searches.every(({ bounds }) => bounds[name] === 0)
     return `${text} (${isOff ? `${name}=0` : 'none happened'})`
   })
-  const isCombined = searches.length < 2 || inRounds.length > searches.length
   return [
     ...missing,
-    ...(isCombined ? [] : ['runs that need the bounds of several searches at once']),
+    ...(searches.length > 1 ? ['runs that need the bounds of several searches at once'] : []),
     'the passing of time: any timer that is set may fire',
     'other random draws',
     'state outside of the processes, such as the variables of a module',
     "liveness, and the lab's invariants and checkers of histories: a search has its own judge",
-    ...own,
   ]
 }
 
@@ -63,24 +51,28 @@ function provenAmount({ reached, happened }: SearchSummary<unknown>, name: strin
   return happened?.[name] === 0 ? 0 : (reached[name] ?? Infinity)
 }
 
-/** The verdict of searches that found no violation. Random runs decide nothing, so they only add to its text. */
+/** The verdict of searches that found no violation. A swarm proves nothing, so it only adds to its text. */
 export function verdictOf(
   searches: readonly SearchSummary<unknown>[],
-  random: readonly RandomSummary[],
+  swarm: SwarmSummary | undefined,
   limit: Exploration['limit'],
   unreached: readonly string[],
 ): Verdict {
-  const runs = random.reduce((sum, one) => sum + one.runs, 0)
   const text = [
-    ...(searches.length > 0 ? [exhaustiveText(searches, limit)] : []),
+    exhaustiveText(searches, limit),
     ...(unreached.length > 0 ? [`It never reached ${unreached.join(', ')}`] : []),
-    ...(random.length > 0
-      ? [`No violation found in ${counted(runs, 'random run')}, which is no proof`]
-      : []),
+    ...(swarm === undefined ? [] : [swarmText(swarm)]),
   ].join('. ')
   return limit === undefined && unreached.length === 0
     ? { is: 'holds', text }
     : { is: 'unknown', by: 'explore', text }
+}
+
+function swarmText({ runs, unknown }: SwarmSummary): string {
+  const decided = runs - (unknown?.runs ?? 0)
+  return decided === 0
+    ? 'The swarm decided no run'
+    : `The swarm found no violation in ${counted(decided, 'run')}, which is no proof`
 }
 
 function exhaustiveText(

@@ -1,19 +1,31 @@
-import type { Rounds } from './rounds.ts'
+import type { Batch } from './held-messages.ts'
+import type { NodeState, Stimulus } from './node-states.ts'
 
-/** Sums up the events that really happened in rounds. */
+/**
+ * Counts the events that have had an effect, by the names of their bounds. Using up a bound proves less: a held
+ * message may never arrive, and a server may drop a request or take it for a retry.
+ */
 export class EventCounts {
-  readonly #counts = new Map<string, number>()
+  readonly counts: Map<string, number> = new Map()
 
-  /** A kind that never happened has the count 0. `nodes` and the levels are no kinds of event. */
-  get byKind(): Readonly<Record<string, number>> {
-    return Object.fromEntries(this.#counts)
+  add(kind: string, count = 1): void {
+    this.counts.set(kind, count + (this.counts.get(kind) ?? 0))
   }
 
-  add({ boundNames, happened, levels }: Rounds): void {
-    for (const [at, name] of boundNames.entries()) {
-      const count = happened[at] as number
-      if (count > 0 || !(this.#counts.has(name) || name === 'nodes' || levels.reached.has(name)))
-        this.#counts.set(name, count + (this.#counts.get(name) ?? 0))
-    }
+  /** A stimulus has taken a server from one state to another, while these messages were in flight. */
+  addStimulus(
+    { input, counts }: Stimulus,
+    from: NodeState,
+    to: NodeState,
+    held: readonly Batch[],
+  ): void {
+    const isRequest = input.event.do === 'request'
+    const hasReplied = to.observations.some(({ observation }) => observation.replies.length > 0)
+    const isVisible = hasReplied || to.sends.length > 0 || to.syncs > 0 || to.look !== from.look
+    if (counts === undefined || (!isVisible && to.interned?.state === from)) return
+    // A server that refuses a malformed request may still note that it did.
+    if (isVisible || !isRequest) this.add(counts)
+    if (isRequest && held.some(({ isOfRequest, isCopy }) => isOfRequest && !isCopy))
+      this.add('overlaps')
   }
 }

@@ -10,11 +10,11 @@ export interface ExploreProgress {
   readonly states: number
   /** The steps of real process code, replays included. */
   readonly steps: number
-  /** The random runs, if any were asked for. They count towards neither `states` nor `steps`. */
+  /** The runs of the swarm, if it takes part. They count towards neither `states` nor `steps`. */
   readonly runs?: number
 }
 
-/** A violating run. That of an exhaustive search has the fewest rounds within its bounds, and a random one is shrunk. */
+/** A violating run: one with the fewest rounds within the bounds of the search that found it, or a shrunk one of the swarm. */
 export interface Counterexample<Config = object, Op = unknown> {
   /** Its `schedule` has the events, unless the swarm found it. The simulator has replayed it. */
   readonly scenario: Scenario<Config, Op>
@@ -34,20 +34,19 @@ export interface SearchSummary<Config = object> extends ExploreProgress {
   readonly config: Partial<Config>
 }
 
-/** What the random runs over rounds, or the runs of the lab's swarm, have tried. */
-export interface RandomSummary {
-  readonly name: 'random' | 'swarm'
-  readonly end: 'counterexample' | 'complete'
+/** What the swarm beside the searches has tried. */
+export interface SwarmSummary {
+  readonly firstSeed: number
+  readonly failingSeed: number | undefined
   readonly runs: number
-  /** Their sum, as `stepsMax`, repeats these searches. */
+  /** The simulator's steps, and 100 for each run. As `stepsMax`, they repeat this swarm. */
   readonly steps: number
-  /** The short exhaustive searches that began in a state of these runs. */
-  readonly starts: number
-  /** The runs that decided nothing, because they did not end or a checker gave up. */
-  readonly undecided: number
-  /** The highest amount of each bound in one run. A swarm has none. */
-  readonly reached: Bounds
-  /** How often each kind of event had an effect, by the name of its bound or fault. */
+  readonly operations: number
+  /** The runs that decided nothing, with the first reason. */
+  readonly unknown: { readonly runs: number; readonly text: string } | undefined
+  /** The runs in which no operation succeeded. */
+  readonly runsWithoutSuccess: number
+  /** The faults that were injected and not skipped, by kind. */
   readonly happened: Readonly<Record<string, number>>
 }
 
@@ -58,7 +57,7 @@ export interface RandomSummary {
 export interface Exploration<Config = object, Op = unknown> extends ExploreProgress {
   /** `exhausted` if no state within the bounds is left, and `complete` if a limit ended it after `depth`. */
   readonly end: 'counterexample' | 'exhausted' | 'complete'
-  readonly limit: 'depth' | 'rounds' | 'steps' | 'time' | 'memory' | undefined
+  readonly limit: 'depth' | 'rounds' | 'time' | 'memory' | undefined
   /** `holds` only if the search was exhausted, and reached every bound and every mark of the lab. */
   readonly verdict: Verdict
   readonly counterexample: Counterexample<Config, Op> | undefined
@@ -73,8 +72,6 @@ export interface Exploration<Config = object, Op = unknown> extends ExploreProgr
   readonly hidden: readonly string[]
   /** The marks that were reached. */
   readonly marks: readonly string[]
-  /** The exhaustive searches. */
   readonly searches?: readonly SearchSummary<Config>[]
-  /** Absent unless random runs were asked for. */
-  readonly random?: readonly RandomSummary[]
+  readonly swarm?: SwarmSummary
 }

@@ -13,9 +13,7 @@ import type { InvariantViolation } from '../lab/invariant-violation.ts'
 import { type Server, scheduledClientId } from '../lab/participant.ts'
 import { ExploreError } from './explore-error.ts'
 import type { Fingerprints } from './fingerprints.ts'
-import type { HeldMessages } from './held-messages.ts'
 import type { Input, Inputs } from './inputs.ts'
-import type { PlainData } from './plain-data.ts'
 import type { StepChecker, Projection, CachedObservation } from './step-checker.ts'
 import { StandaloneNode, type InitialState, type NodeEnvironment } from './standalone-node.ts'
 import type { AsyncSteps, Work } from './async-steps.ts'
@@ -38,7 +36,6 @@ export interface NodeState {
   /** The messages of the step to other servers. */
   sends: readonly Input[]
   observations: readonly CachedObservation[]
-  marks: readonly string[]
   look: Projection | undefined
   /** `down` after a `Refusal`, and `beyond` if the step exceeds a bound. */
   is: 'up' | 'down' | 'beyond'
@@ -60,10 +57,7 @@ export interface SearchContext extends NodeEnvironment {
   readonly exploring: Exploring
   readonly servers: readonly NodeId[]
   readonly nodes: readonly NodeId[]
-  /** Without it nothing is interned, and only the same inputs lead to the same state. */
-  readonly data: PlainData | undefined
   readonly inputs: Inputs
-  readonly heldMessages: HeldMessages
   readonly checker: StepChecker
   readonly asyncSteps: AsyncSteps
   readonly fingerprints: Pick<Fingerprints, 'of' | 'hidden' | 'learnConstants'> | undefined
@@ -141,12 +135,11 @@ export class NodeStates {
   }
 
   *#started(origin: InitialState, syncs: number): Work<NodeState> {
-    const isFirst = origin.disks === 0 && origin.incarnation === 1
-    const key = this.#context.data?.numberOf([origin, syncs]) ?? (isFirst ? syncs : undefined)
-    const known = key === undefined ? undefined : this.#starts.get(key)
+    const key = this.#context.data.numberOf([origin, syncs])
+    const known = this.#starts.get(key)
     if (known !== undefined) return known
     const state = yield* this.#record(this.#build(origin), origin, this.start, syncs)
-    if (key !== undefined) this.#starts.set(key, state)
+    this.#starts.set(key, state)
     return state
   }
 
@@ -179,7 +172,6 @@ export class NodeStates {
       }
     }
     node.sent = []
-    node.marks = []
     this.#live = { node, state }
     return node
   }
@@ -194,7 +186,6 @@ export class NodeStates {
     const state = stateAfter(from, input)
     this.#live = { node, state }
     yield* this.#execute(node, state, syncs)
-    if (node.marks.length > 0) state.marks = node.marks.splice(0)
     if (state.is !== 'beyond') yield* this.#intern(node, state)
     return state
   }
@@ -243,7 +234,7 @@ export class NodeStates {
     const { checker } = this.#context
     const replies = this.#takeSent(node, state)
     if (state.is === 'down') return
-    const look = checker.project(node.process, state.look)
+    const look = checker.project(node.process)
     if (!look.isWithin) state.is = 'beyond'
     const request = input?.event.do === 'request' ? input.message : undefined
     if (look === state.look && request === undefined && replies.length === 0) return
@@ -303,7 +294,6 @@ export class NodeStates {
 
   *#fingerprintOf(node: StandaloneNode, state: NodeState): Work<string | undefined> {
     const { fingerprints, hidden, data } = this.#context
-    if (data === undefined) return undefined
     if (state.is === 'down') return `down ${data.numberOf(node.next(false))}`
     if (fingerprints === undefined) return undefined
     if (node.process.leavesPromises === true) {
@@ -359,7 +349,7 @@ function viewText(view: unknown): string {
 function stateAfter(from: NodeState | InitialState, input: Input): NodeState {
   const look = 'input' in from ? from.look : undefined
   const unknown = { thrown: undefined, next: undefined, interned: undefined }
-  const effects = { syncs: 0, unsynced: 0, sends: none, observations: none, marks: none }
+  const effects = { syncs: 0, unsynced: 0, sends: none, observations: none }
   return { from, input, ...effects, look, is: 'up', ...unknown }
 }
 

@@ -37,7 +37,7 @@ export class PlainData {
   }
 
   #serialize(value: unknown, freezes: boolean): string {
-    if (!isPlainObject(value)) return this.#serializeElement(value, freezes)
+    if (typeof value !== 'object' || value === null) return this.#serializeElement(value, freezes)
     if (Array.isArray(value)) {
       if (!isDense(value)) throw notPlain('sparse array, or one with named properties')
       let text = '['
@@ -45,9 +45,11 @@ export class PlainData {
         text += `${this.#serializeElement(item, freezes)},`
       return text
     }
+    const prototype: unknown = Object.getPrototypeOf(value)
+    if (prototype !== Object.prototype && prototype !== null) throw notPlain(value.constructor.name)
     let text = '{'
     for (const key in value) {
-      text += `${key.length}:${key}${this.#serializeElement(value[key], freezes)},`
+      text += `${key.length}:${key}${this.#serializeElement(value[key as keyof object], freezes)},`
     }
     return text
   }
@@ -61,54 +63,6 @@ export class PlainData {
     }
     return `#${freezes ? this.freeze(value) : (this.#frozen.get(value) ?? this.numberOf(value))}`
   }
-}
-
-/** Freezes plain data without interning it. */
-export function freezePlain(value: unknown): void {
-  if (!isPlainObject(value) || Object.isFrozen(value)) return
-  Object.freeze(value)
-  for (const part of Object.values(value)) freezePlain(part)
-}
-
-/**
- * A copy of plain data that shares its equal parts with `before`, an earlier copy. If all is equal, it is `before`.
- * Frozen parts were sent or stored, so they need no copy.
- */
-export function copySharing(value: unknown, before: unknown): unknown {
-  if (value === before || !isPlainObject(value)) return value
-  if (Array.isArray(value)) {
-    const earlier: readonly unknown[] | undefined = Array.isArray(before) ? before : undefined
-    const copy = value.map((item, at) => copySharing(item, earlier?.[at]))
-    const isEqual =
-      copy.length === earlier?.length && copy.every((item, at) => item === earlier[at])
-    if (isEqual) return before
-    return isDeeplyFrozen(value) ? value : copy
-  }
-  const earlier = isPlainObject(before) && !Array.isArray(before) ? before : undefined
-  const copy = { ...value }
-  const keys = Object.keys(copy)
-  let isEqual = earlier !== undefined && keys.length === Object.keys(earlier).length
-  for (const key of keys) {
-    const isKnown = earlier !== undefined && Object.hasOwn(earlier, key)
-    copy[key] = copySharing(value[key], isKnown ? earlier[key] : undefined)
-    isEqual &&= isKnown && copy[key] === earlier[key]
-  }
-  if (isEqual) return before
-  return isDeeplyFrozen(value) ? value : copy
-}
-
-function isDeeplyFrozen(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return true
-  return Object.isFrozen(value) && Object.values(value).every(isDeeplyFrozen)
-}
-
-/** Whether this is an array or a record, and no primitive. Throws for anything else. */
-function isPlainObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  if (typeof value === 'function' || typeof value === 'symbol') throw notPlain(typeof value)
-  if (typeof value !== 'object' || value === null) return false
-  const prototype: unknown = Object.getPrototypeOf(value)
-  if (prototype === Object.prototype || prototype === null || Array.isArray(value)) return true
-  throw notPlain(value.constructor.name)
 }
 
 /** Whether an array has an item at each index, and no other property. */

@@ -20,22 +20,19 @@
  */
 import type { Bounds, SetupEvent } from '../lab/exploring.ts'
 import type { InvariantViolation } from '../lab/invariant-violation.ts'
-import { EndlessRoundError, movesMax } from './endless-round.ts'
+import { EventCounts } from './event-counts.ts'
 import { ExploreError } from './explore-error.ts'
-import type { Batch, HeldMessages } from './held-messages.ts'
+import { type Batch, HeldMessages } from './held-messages.ts'
 import type { Input } from './inputs.ts'
 import { Levels } from './levels.ts'
 import { allSyncs, type NodeState, type NodeStates, type Stimulus } from './node-states.ts'
-import {
-  type Deviation,
-  type FaultChooser,
-  type MessageFault,
-  messageFaults,
-  type Move,
-  type Round,
-} from './round.ts'
-import type { StepCache } from './step-caches.ts'
 import { boundOf, type StepChecker } from './step-checker.ts'
+
+/** One input of a round, and the state to which it led. */
+export interface Move {
+  readonly input: Input
+  readonly to: NodeState
+}
 
 /**
  * Called at the end of each round, whose state is in the fields of `Rounds`. `checkerState` is the ID of the
@@ -43,18 +40,39 @@ import { boundOf, type StepChecker } from './step-checker.ts'
  */
 export type OnEnd = (checkerState: number | InvariantViolation) => boolean
 
+const deviations = [
+  'partitions',
+  'cuts',
+  'overlaps',
+  'delays',
+  'duplicates',
+  'stalls',
+  'partialWrites',
+] as const
+
+/** A deviation in a round, and the input that it affects first. */
+export interface Deviation {
+  readonly is: (typeof deviations)[number]
+  readonly input: Input
+}
+
+/** What happened in a round. */
+export interface Round {
+  readonly moves: readonly Move[]
+  readonly deviations: readonly Deviation[]
+}
+
+/** The maximum number of inputs in one round. */
+const movesMax = 500
+
 export class Rounds {
   /** The state of each server. */
   readonly states: NodeState[] = []
   /** How much of each bound is used, in the order of `boundNames`. */
   readonly used: Uint8Array
-  /**
-   * How often each kind of event has had an effect, in the same order, since the caller cleared this. A held message
-   * counts when it arrives, and an overlap when a server acts on the second request.
-   */
-  readonly happened: Uint32Array
   readonly boundNames: readonly string[]
   readonly levels: Levels
+  readonly happened: EventCounts = new EventCounts()
   /** The ID of the held messages. */
   held = 0
   readonly #servers: readonly NodeStates[]
@@ -63,16 +81,14 @@ export class Rounds {
   readonly #bounds: Bounds
   readonly #limits: readonly number[]
   /** The index of each deviation's bound. */
-  readonly #bound: Readonly<Record<Deviation['is'], number>>
+  readonly #bound: Readonly<Record<(typeof deviations)[number], number>>
   readonly #moves: Move[] = []
   readonly #deviations: Deviation[] = []
   readonly #queue: Input[] = []
   #onEnd: OnEnd = () => true
   #mayDeviate = true
-  #stimulus: Stimulus | undefined
+  /** Whether a client's request has caused this round's messages. */
   #isOfRequest = false
-  /** Without one, every deviation is tried. */
-  #chooser: FaultChooser | undefined
   /** The types that a round of the setup loses, and whether it has lost a message of each. */
   #lostTypes: Map<string, boolean> | undefined
   /** Sets of servers, as bits: those in the group, those outside of it, and those whose disks stall. */
@@ -80,26 +96,27 @@ export class Rounds {
   #outside = 0
   #stalled = 0
 
-  constructor({ servers, context }: StepCache, bounds: Bounds) {
+  constructor(
+    servers: readonly NodeStates[],
+    checker: StepChecker,
+    bounds: Bounds,
+    isFifo: boolean,
+  ) {
     this.#servers = servers
-    this.#checker = context.checker
-    this.#heldMessages = context.heldMessages
+    this.#checker = checker
+    this.#heldMessages = new HeldMessages(isFifo)
     this.#bounds = bounds
     this.levels = new Levels(bounds)
     this.boundNames = Object.keys(bounds)
     this.#limits = Object.values(bounds)
     this.used = new Uint8Array(this.boundNames.length)
-    this.happened = new Uint32Array(this.boundNames.length)
-    const indexes = [...messageFaults, 'stalls', 'partialWrites'].map((name) => [
-      name,
-      this.boundNames.indexOf(name),
-    ])
-    this.#bound = Object.fromEntries(indexes) as Record<Deviation['is'], number>
+    const indexes = deviations.map((name) => [name, this.boundNames.indexOf(name)])
+    this.#bound = Object.fromEntries(indexes) as Record<(typeof deviations)[number], number>
   }
 
   /** The round so far. */
   get round(): Round {
-    return { stimulus: this.#stimulus, moves: [...this.#moves], deviations: [...this.#deviations] }
+    return { moves: [...this.#moves], deviations: [...this.#deviations] }
   }
 
   /** The rounds in which all servers start. */
@@ -140,94 +157,49 @@ export class Rounds {
     this.#begin(onEnd, true, held)
     for (let nodeIndex = 0; nodeIndex < this.#servers.length; nodeIndex++) {
       for (const stimulus of this.states[nodeIndex]?.interned?.stimuli ?? [])
-        if (this.allows(stimulus) && this.#stimulate(stimulus, checkerState)) return
+        if (this.#stimulate(stimulus, checkerState)) return
     }
     for (const batch of this.#heldMessages.batchesOf(held)) {
-      this.#begin(onEnd, true, held)
+      this.#begin(onEnd, true, this.#heldMessages.without(held, batch))
       if (this.#release(batch, checkerState)) return
     }
-  }
-
-  /** Like `next`, but plays one round, and returns how it ended; `undefined` if nothing happened. */
-  play(
-    first: Stimulus | Batch,
-    held: number,
-    checkerState: number,
-    chooser: FaultChooser,
-  ): number | InvariantViolation | undefined {
-    let ended: number | InvariantViolation | undefined
-    const onEnd: OnEnd = (result) => {
-      ended = result
-      return true
-    }
-    this.#begin(onEnd, true, held)
-    this.#chooser = chooser
-    if ('messages' in first) this.#release(first, checkerState)
-    else this.#stimulate(first, checkerState)
-    return ended
-  }
-
-  /** Whether the bound that counts a stimulus has room for it. */
-  allows({ counts }: Stimulus): boolean {
-    if (counts === undefined) return true
-    return (this.used[this.boundNames.indexOf(counts)] ?? 0) < boundOf(this.#bounds, counts)
   }
 
   #stimulate(stimulus: Stimulus, checkerState: number): boolean {
     const { input, counts } = stimulus
     const bound = counts === undefined ? -1 : this.boundNames.indexOf(counts)
-    this.#stimulus = stimulus
+    if (counts !== undefined && (this.used[bound] ?? 0) >= boundOf(this.#bounds, counts))
+      return false
+    const from = this.states[input.nodeIndex] as NodeState
+    const to = (this.#servers[input.nodeIndex] as NodeStates).after(from, input, allSyncs)
+    if (!this.#isBeyond(to))
+      this.happened.addStimulus(stimulus, from, to, this.#heldMessages.batchesOf(this.held))
     this.#isOfRequest = input.event.do === 'request'
     this.#inside = 1 << input.nodeIndex
-    if (bound >= 0) this.#countStimulus(input, bound)
     this.#use(bound, 1)
     if (this.#tryInput(input, 0, checkerState)) return true
     this.#use(bound, -1)
     return false
   }
 
-  #countStimulus(input: Input, bound: number): void {
-    const from = this.states[input.nodeIndex]
-    const to = (this.#servers[input.nodeIndex] as NodeStates).after(from, input, allSyncs)
-    const isVisible =
-      to.sends.length > 0 ||
-      to.syncs > 0 ||
-      to.look !== from?.look ||
-      to.observations.some(({ observation }) => observation.replies.length > 0)
-    if (this.#isBeyond(to) || (!isVisible && to.interned?.state === from)) return
-    // A server may drop a request, and only note that it did.
-    if (isVisible || !this.#isOfRequest) this.#count(bound)
-    const held = this.#heldMessages.batchesOf(this.held)
-    if (this.#isOfRequest && held.some(({ isOfRequest, isCopy }) => isOfRequest && !isCopy))
-      this.#count(this.#bound.overlaps)
-  }
-
-  #release(batch: Batch, checkerState: number): boolean {
+  #release({ messages, isCopy, isOfRequest }: Batch, checkerState: number): boolean {
     const onEnd = this.#onEnd
-    this.held = this.#heldMessages.without(this.held, batch)
-    this.#stimulus = { input: batch.messages[0] as Input, counts: undefined }
-    this.#isOfRequest = batch.isOfRequest
-    this.#queue.push(...batch.messages)
+    this.#isOfRequest = isOfRequest
+    this.#queue.push(...messages)
     this.#onEnd = (result) => {
       // A round in which none of them arrives would only forget messages.
       if (this.#moves.length === 0) return false
-      this.#count(batch.isCopy ? this.#bound.duplicates : this.#bound.delays)
+      this.happened.add(isCopy ? 'duplicates' : 'delays')
       return onEnd(result)
     }
     return this.#deliverFrom(0, checkerState)
-  }
-
-  #count(bound: number): void {
-    this.happened[bound] = (this.happened[bound] as number) + 1
   }
 
   #begin(onEnd: OnEnd, mayDeviate: boolean, held: number): void {
     this.#onEnd = onEnd
     this.#mayDeviate = mayDeviate
     this.#lostTypes = undefined
-    this.#stimulus = undefined
     this.#isOfRequest = false
-    this.#chooser = undefined
     this.held = held
     this.#moves.length = 0
     this.#deviations.length = 0
@@ -268,41 +240,28 @@ export class Rounds {
     if (!this.#isReachable(input)) return this.#deliverFrom(head + 1, checkerState)
     if (this.#heldMessages.mustWait(this.held, input))
       return this.#holding([input], () => this.#deliverFrom(head + 1, checkerState))
-    if (this.#chooser !== undefined) {
-      const fault = this.#chooser.ofMessage(input)
-      return fault !== undefined && this.#mayUse(fault)
-        ? this.#tryFault(fault, input, head, checkerState)
-        : this.#tryInput(input, head + 1, checkerState)
+    const bit = 1 << input.nodeIndex
+    if ((this.#inside & bit) !== 0) {
+      if (this.#deliver(input, head, checkerState)) return true
+      if (this.#mayUse('cuts') && this.#deviate('cuts', input, () => this.#onEnd(checkerState)))
+        return true
+    } else {
+      this.#inside ^= bit
+      if (this.#deliver(input, head, checkerState)) return true
+      this.#inside ^= bit
+      if (this.#leaveOut(input, head, checkerState)) return true
     }
-    const inside = this.#inside
-    this.#inside |= 1 << input.nodeIndex
-    const loss = inside === this.#inside ? 'cuts' : 'partitions'
-    if (this.#tryInput(input, head + 1, checkerState)) return true
-    if (this.#tryFault('duplicates', input, head, checkerState)) return true
-    this.#inside = inside
-    return (
-      this.#tryFault(loss, input, head, checkerState) ||
-      this.#tryFault('delays', input, head, checkerState) ||
-      this.#tryFault('overlaps', input, head, checkerState)
-    )
+    return this.#holdBack(input, head, checkerState)
   }
 
-  /** Lets a fault hit the message at `head`, if its bound has room. */
-  #tryFault(is: MessageFault, input: Input, head: number, checkerState: number): boolean {
-    if (is === 'partitions') return this.#leaveOut(input, head, checkerState)
-    if (!this.#mayUse(is)) return false
-    return this.#deviate(is, input, () => {
-      if (is === 'cuts') return this.#onEnd(checkerState)
-      if (is === 'duplicates')
-        return this.#holding([input], () => this.#tryInput(input, head + 1, checkerState), true)
-      if (is === 'overlaps') {
-        const inFlight = this.#queue.slice(head).filter((one) => this.#isReachable(one))
-        return this.#holding(inFlight, () => this.#onEnd(checkerState))
-      }
-      const skip = (): boolean => this.#deliverFrom(head + 1, checkerState)
-      // A message that is held for ever is lost, but on a link that keeps its order it would block the later ones.
-      return this.#holding([input], skip) || (this.#heldMessages.isFifo && skip())
-    })
+  #deliver(input: Input, head: number, checkerState: number): boolean {
+    if (this.#tryInput(input, head + 1, checkerState)) return true
+    return (
+      this.#mayUse('duplicates') &&
+      this.#deviate('duplicates', input, () =>
+        this.#holding([input], () => this.#tryInput(input, head + 1, checkerState), true),
+      )
+    )
   }
 
   #leaveOut(input: Input, head: number, checkerState: number): boolean {
@@ -314,18 +273,34 @@ export class Rounds {
       return false
     }
     // A round counts as one partition, however many servers it leaves out.
-    if (outside !== 0) return this.#mayDeviate && this.#deviate('partitions', input, proceed, 0)
+    if (outside !== 0) return this.#mayDeviate && proceed()
     return this.#mayUse('partitions') && this.#deviate('partitions', input, proceed)
   }
 
-  #deviate(is: Deviation['is'], input: Input, proceed: () => boolean, cost = 1): boolean {
+  /** Holds the message at `head` alone, and then together with all after it. */
+  #holdBack(input: Input, head: number, checkerState: number): boolean {
+    if (this.#mayUse('delays')) {
+      const skip = (): boolean => this.#deliverFrom(head + 1, checkerState)
+      // A message that is held for ever is lost, but on a link that keeps its order it would block the later ones.
+      const delay = (): boolean =>
+        this.#holding([input], skip) || (this.#heldMessages.isFifo && skip())
+      if (this.#deviate('delays', input, delay)) return true
+    }
+    if (!this.#mayUse('overlaps')) return false
+    const inFlight = this.#queue.slice(head).filter((one) => this.#isReachable(one))
+    return this.#deviate('overlaps', input, () =>
+      this.#holding(inFlight, () => this.#onEnd(checkerState)),
+    )
+  }
+
+  #deviate(is: Deviation['is'], input: Input, proceed: () => boolean): boolean {
     const isHolding = is === 'overlaps' || is === 'delays' || is === 'duplicates'
-    if (cost > 0 && !isHolding) this.#count(this.#bound[is])
-    this.#use(this.#bound[is], cost)
-    this.#deviations.push({ is, input, at: this.#moves.length })
+    if (!isHolding) this.happened.add(is)
+    this.#use(this.#bound[is], 1)
+    this.#deviations.push({ is, input })
     if (proceed()) return true
     this.#deviations.pop()
-    this.#use(this.#bound[is], -cost)
+    this.#use(this.#bound[is], -1)
     return false
   }
 
@@ -343,7 +318,6 @@ export class Rounds {
     const from = this.states[input.nodeIndex]
     const isStalled = (this.#stalled & (1 << input.nodeIndex)) !== 0
     const to = server.after(from, input, isStalled ? 0 : allSyncs)
-    if (this.#chooser !== undefined) return this.#moveAsChosen(input, to, head, checkerState)
     if (this.#move(input, to, head, checkerState)) return true
     if (isStalled) return this.#crashBeforeSync(input, to, head, checkerState)
     if (!this.#mayUse('stalls') && !this.#mayUse('partialWrites')) return false
@@ -353,20 +327,6 @@ export class Rounds {
       if (this.#crashBeforeSync(input, unsynced, head, checkerState)) return true
     }
     return false
-  }
-
-  #moveAsChosen(input: Input, to: NodeState, head: number, checkerState: number): boolean {
-    const fault =
-      to.syncs > 0 && to.is === 'up' ? this.#chooser?.ofDisk(input, to.syncs) : undefined
-    if (fault === undefined || !this.#mayUse(fault.is))
-      return this.#move(input, to, head, checkerState)
-    const server = this.#servers[input.nodeIndex] as NodeStates
-    const unsynced = server.after(this.states[input.nodeIndex], input, fault.syncs % to.syncs)
-    if (fault.is === 'stalls') return this.#stall(input, unsynced, head, checkerState)
-    const crash = server.crash(fault.kept % (unsynced.unsynced + 1))
-    return this.#deviate(fault.is, input, () =>
-      this.#move(input, unsynced, head, checkerState, crash),
-    )
   }
 
   #stall(input: Input, to: NodeState, head: number, checkerState: number): boolean {
@@ -397,12 +357,15 @@ export class Rounds {
       // A stimulus that would exceed a bound does not happen, and such a message is lost.
       return input.event.do === 'deliver' && this.#deliverFrom(head, before)
     }
-    if (this.#moves.push({ input, to }) > movesMax) throw new EndlessRoundError()
+    if (this.#moves.push({ input, to }) > movesMax) {
+      const text = `The nodes are not quiet after ${movesMax} messages. Give the lab a level that bounds this.`
+      throw new ExploreError('bad-search', text)
+    }
     const { states } = this
     const from = states[input.nodeIndex] as NodeState
     const queue = this.#queue
     const queued = queue.length
-    const checkerState = this.#checker.after(before, to)
+    const checkerState = this.#check(before, to)
     states[input.nodeIndex] = to.interned?.state ?? to
     let ownFrom = head
     while (isToItself(queue[ownFrom])) ownFrom++
@@ -425,6 +388,16 @@ export class Rounds {
     const server = this.#servers[crash.nodeIndex] as NodeStates
     const restarted = server.after(this.states[crash.nodeIndex], crash, allSyncs)
     return this.#move(crash, restarted, head, checkerState)
+  }
+
+  #check(before: number, { observations, thrown }: NodeState): number | InvariantViolation {
+    let checkerState = before
+    for (const cachedObservation of observations) {
+      const result = this.#checker.judge(checkerState, cachedObservation)
+      if (typeof result !== 'number') return result
+      checkerState = result
+    }
+    return thrown ?? checkerState
   }
 }
 

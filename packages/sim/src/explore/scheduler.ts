@@ -3,16 +3,8 @@ import { platformTurn } from '../turn.ts'
 import type { Exploration, ExploreProgress } from './exploration.ts'
 import type { ExploreOptions } from './explore-options.ts'
 import { isHeapFull, residentBytes } from './platform.ts'
-import type { Discovery, Sampler } from './random/sampler.ts'
-import type { Finding } from './search.ts'
 import { type OpenSearch, type SearchSet, totalOf, workOf } from './search-set.ts'
-
-/** The search that found a violation. */
-export type Finder<Config, Op> =
-  | (OpenSearch<Config, Op> & { readonly finding: Finding })
-  | { readonly sampler: Sampler<Config, Op>; readonly discovery: Discovery<Config, Op> }
-
-type Limits = Omit<ExploreOptions, 'config'>
+import type { SwarmSearch } from './swarm-search.ts'
 
 const defaultTimeoutMs: Milliseconds = 60_000
 const progressEveryMs: Milliseconds = 100
@@ -21,20 +13,19 @@ const roundsPerClockRead = 16
 const statesAhead = 200_000
 /** The exhaustive searches have a head start, so that a small one reports its shortest counterexample. */
 const headStartWork = 200_000
-/** Converts a sampler's work so that the exhaustive searches get most of the time until they end. */
-const samplerWorkWeight = 6
+/** Until the exhaustive searches end, this leaves them a little over half of the time. */
+const workPerSwarmStep = 3
 
-/** Lets the exhaustive and the random searches take turns by counted work, within the caller's limits. */
-export class Scheduler<Config, Op> {
-  /** The limit that left exhaustive searches unfinished, and the one that ended the random runs. */
+/** Lets the exhaustive searches and the swarm take turns by counted work, within the caller's limits. */
+export class Scheduler<Config, Op, Value> {
+  /** The limit that left exhaustive searches unfinished. */
   limit: Exploration['limit']
-  randomLimit: Exploration['limit']
   readonly #set: SearchSet<Config, Op>
-  readonly #samplers: readonly Sampler<Config, Op>[]
-  readonly #limits: Limits
+  readonly #swarm: SwarmSearch<Config, Op, Value> | undefined
+  readonly #options: ExploreOptions<Config>
   readonly #startedAt = systemClock.elapsed()
-  /** The time that the random runs have taken. */
-  #randomMs: Milliseconds = 0
+  /** The time that the swarm has taken. */
+  #swarmMs: Milliseconds = 0
   #nextCheckAt: Milliseconds = 0
   #rounds = 0
   #work = 0
@@ -43,38 +34,34 @@ export class Scheduler<Config, Op> {
 
   constructor(
     set: SearchSet<Config, Op>,
-    samplers: readonly Sampler<Config, Op>[],
-    limits: Limits,
+    swarm: SwarmSearch<Config, Op, Value> | undefined,
+    options: ExploreOptions<Config>,
   ) {
     this.#set = set
-    this.#samplers = samplers
-    this.#limits = limits
+    this.#swarm = swarm
+    this.#options = options
   }
 
   get progress(): ExploreProgress {
     const total = totalOf(this.#set.outcomes.map(({ summary }) => summary))
-    return this.#samplers.length === 0
-      ? total
-      : { ...total, runs: this.#sum(({ summary }) => summary.runs) }
+    return this.#swarm === undefined ? total : { ...total, runs: this.#swarm.summary.runs }
   }
 
-  async run(): Promise<Finder<Config, Op> | undefined> {
+  /** Ends at the first violation, and returns the exhaustive search if one of them found it. */
+  async run(): Promise<OpenSearch<Config, Op> | undefined> {
     const turn = platformTurn()
-    for (;;) {
+    const swarm = this.#swarm
+    while (swarm?.violation === undefined) {
       const checkAt = this.#nextCheckAt
-      const search = this.limit === undefined ? this.#set.next : undefined
-      const isAhead = this.#work > headStartWork + samplerWorkWeight * this.#sum(({ work }) => work)
-      const sampler = search === undefined || isAhead ? this.#nextSampler() : undefined
-      if (sampler !== undefined) {
+      const open = this.limit === undefined ? this.#set.next : undefined
+      const isAhead = this.#work > headStartWork + workPerSwarmStep * (swarm?.steps ?? 0)
+      if (swarm !== undefined && (open === undefined || isAhead) && this.#hasBudget(swarm)) {
         const beganAt = systemClock.elapsed()
-        const discovery = await sampler.advance()
-        this.#randomMs += systemClock.elapsed() - beganAt
-        if (discovery !== undefined) return { sampler, discovery }
-      } else if (search === undefined) break
-      else {
-        const finding = await this.#advance(search)
-        if (finding !== undefined) return { ...search, finding }
-      }
+        await swarm.advance()
+        this.#swarmMs += systemClock.elapsed() - beganAt
+      } else if (open === undefined) break
+      else await this.#advance(open)
+      if (open?.search.finding !== undefined) return open
       // Yield to the event loop.
       if (checkAt !== this.#nextCheckAt) await turn()
     }
@@ -82,66 +69,49 @@ export class Scheduler<Config, Op> {
     return undefined
   }
 
-  /** Checks the memory and reports the progress if that is due, and returns the time. */
-  poll(): Milliseconds {
-    const now = systemClock.elapsed()
-    if (now < this.#nextCheckAt) return now
-    this.#nextCheckAt = now + progressEveryMs
-    const { memoryBytesMax = 2 ** 31, onProgress } = this.#limits
-    const bytes = residentBytes() + this.#set.growthBytes(statesAhead)
-    this.#isMemoryFull ||= bytes > memoryBytesMax || isHeapFull()
-    onProgress?.(this.progress)
-    return now
-  }
-
-  #nextSampler(): Sampler<Config, Op> | undefined {
-    if (this.#samplers.length === 0) return undefined
-    const { stepsMax = Infinity } = this.#limits
-    this.randomLimit ??=
-      this.#sum(({ steps }) => steps) >= stepsMax ? 'steps' : this.#limitOf('random')
-    return this.randomLimit === undefined
-      ? this.#samplers.reduce((a, b) => (b.work < a.work ? b : a))
-      : undefined
+  /** The swarm keeps no states, so it goes on when the memory is full. */
+  #hasBudget({ steps }: SwarmSearch<Config, Op, Value>): boolean {
+    const { timeoutMs, stepsMax } = this.#options
+    if (this.#poll() >= (timeoutMs ?? Infinity) || steps >= (stepsMax ?? Infinity)) return false
+    return (timeoutMs ?? stepsMax) !== undefined || this.#swarmMs < defaultTimeoutMs
   }
 
   /** Gives an exhaustive search one turn. */
-  async #advance(current: OpenSearch<Config, Op>): Promise<Finding | undefined> {
-    const { search } = current
+  async #advance(open: OpenSearch<Config, Op>): Promise<void> {
+    const { search } = open
     const { asyncSteps, counts } = search.context
-    const { depthMax = Infinity } = this.#limits
-    const [stepsBefore, workBefore] = [counts.steps, workOf(current)]
-    await asyncSteps.complete(() => search.advance(() => this.#mustEnd(current)))
-    current.steps += counts.steps - stepsBefore
-    this.#work += workOf(current) - workBefore
-    if (search.finding !== undefined) return search.finding
-    if (this.limit === undefined && (search.isExhausted || search.depth >= depthMax)) {
+    const { depthMax = Infinity } = this.#options
+    const [stepsBefore, workBefore] = [counts.steps, workOf(open)]
+    await asyncSteps.complete(() => search.advance(() => this.#mustEnd(open)))
+    open.steps += counts.steps - stepsBefore
+    this.#work += workOf(open) - workBefore
+    if (search.finding !== undefined || this.limit !== undefined) return
+    if (search.isExhausted || search.depth >= depthMax) {
       this.#isTooDeep ||= !search.isExhausted
-      this.#set.close(current)
+      this.#set.close(open)
     }
-    return undefined
   }
 
-  #mustEnd(current: OpenSearch<Config, Op>): boolean {
-    const { roundsMax = Infinity } = this.#limits
-    current.rounds++
+  #mustEnd(open: OpenSearch<Config, Op>): boolean {
+    const ownTimeoutMs = defaultTimeoutMs * (this.#set.areOwnSearches ? 3 : 1)
+    const { roundsMax = Infinity, timeoutMs = ownTimeoutMs + this.#swarmMs } = this.#options
+    open.rounds++
     if (++this.#rounds > roundsMax) this.limit = 'rounds'
-    else if (this.#rounds % roundsPerClockRead === 0) this.limit = this.#limitOf('exhaustive')
+    else if (this.#rounds % roundsPerClockRead !== 0) return false
+    else if (this.#poll() >= timeoutMs) this.limit = 'time'
+    else if (this.#isMemoryFull) this.limit = 'memory'
     return this.limit !== undefined
   }
 
-  /** The caller's timeout is for all searches together. Without one, each kind has its own time. */
-  #limitOf(kind: 'exhaustive' | 'random'): Exploration['limit'] {
-    const { timeoutMs, stepsMax } = this.#limits
-    const passedMs = this.poll() - this.#startedAt
-    const isOwnTimeOver =
-      kind === 'random'
-        ? stepsMax === undefined && this.#randomMs >= defaultTimeoutMs
-        : passedMs - this.#randomMs >= defaultTimeoutMs * (this.#set.areOwnSearches ? 3 : 1)
-    if (timeoutMs === undefined ? isOwnTimeOver : passedMs >= timeoutMs) return 'time'
-    return this.#isMemoryFull ? 'memory' : undefined
-  }
-
-  #sum(amountOf: (sampler: Sampler<Config, Op>) => number): number {
-    return this.#samplers.reduce((sum, one) => sum + amountOf(one), 0)
+  /** Checks the memory and reports the progress if that is due. Returns the time since the start. */
+  #poll(): Milliseconds {
+    const passedMs = systemClock.elapsed() - this.#startedAt
+    if (passedMs < this.#nextCheckAt) return passedMs
+    this.#nextCheckAt = passedMs + progressEveryMs
+    const { memoryBytesMax = 2 ** 31, onProgress } = this.#options
+    const bytes = residentBytes() + this.#set.growthBytes(statesAhead)
+    this.#isMemoryFull = bytes > memoryBytesMax || isHeapFull()
+    onProgress?.(this.progress)
+    return passedMs
   }
 }

@@ -1,7 +1,7 @@
 import type { ExploreProgress, SearchSummary } from './exploration.ts'
 import type { Introspection } from './platform.ts'
 import { Search } from './search.ts'
-import { finiteOf, type Space } from './space.ts'
+import type { Space } from './space.ts'
 import { withStepCaches } from './step-caches.ts'
 
 /** What remains of a search. */
@@ -89,7 +89,7 @@ export class SearchSet<Config, Op> {
 /** The depth is that of the search which is furthest behind, or of the deepest once all are exhausted. */
 export function totalOf(summaries: readonly SearchSummary<unknown>[]): ExploreProgress {
   const unfinished = summaries.filter(({ end }) => end !== 'exhausted').map(({ depth }) => depth)
-  const deepest = Math.max(0, ...summaries.map(({ depth }) => depth))
+  const deepest = Math.max(...summaries.map(({ depth }) => depth))
   return {
     depth: unfinished.length > 0 ? Math.min(...unfinished) : deepest,
     states: summaries.reduce((sum, { states }) => sum + states, 0),
@@ -108,7 +108,7 @@ function outcomeOf<Config, Op>({
   steps,
 }: OpenSearch<Config, Op>): SearchOutcome<Config> {
   const { depth, states, finding, isExhausted, reached, impossibleSetup, context } = search
-  const finite = Object.entries(finiteOf(space.bounds))
+  const finite = Object.entries(space.bounds).filter(([, bound]) => bound !== Infinity)
   const unreached = finite
     .filter(([name, bound]) => space.mustReach && name !== 'nodes' && (reached[name] ?? 0) < bound)
     .map(([name, bound]) => `${name}=${bound} (only ${reached[name] ?? 0})`)
@@ -121,7 +121,7 @@ function outcomeOf<Config, Op>({
       reached: Object.fromEntries(
         finite.map(([name, bound]) => [name, name === 'nodes' ? bound : (reached[name] ?? 0)]),
       ),
-      happened: search.happened.byKind,
+      happened: search.happened,
       config: space.scenario.config ?? {},
       depth,
       states: states.size,

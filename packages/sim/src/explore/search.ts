@@ -3,22 +3,15 @@ import type { InvariantViolation } from '../lab/invariant-violation.ts'
 import { ClusterStates } from './cluster-states.ts'
 import { EventCounts } from './event-counts.ts'
 import type { InternedState, NodeState, NodeStates, SearchContext } from './node-states.ts'
-import type { ClusterState, Round } from './round.ts'
-import { type OnEnd, Rounds } from './rounds.ts'
+import { type OnEnd, type Round, Rounds } from './rounds.ts'
+import type { Space } from './space.ts'
 import type { StepCache } from './step-caches.ts'
 
 /** A violation, the state from which its round began, and that round. */
-export interface Finding {
+interface Finding {
   readonly violation: InvariantViolation
   readonly from: number
   readonly round: Round
-}
-
-/** A search begins in the state `start`, or else when the servers have started and the setup is over. */
-interface Origin {
-  readonly bounds: Bounds
-  readonly setup?: readonly SetupEvent[] | undefined
-  readonly start?: ClusterState
 }
 
 /** A breadth-first search over rounds. The caller advances it, one state at a time. */
@@ -28,8 +21,7 @@ export class Search {
   /** Every state that this many rounds reach has been checked. The start and the setup are not counted. */
   depth = 0
   finding: Finding | undefined
-  readonly happened: EventCounts
-  readonly #start: ClusterState | undefined
+  readonly #happened = new EventCounts()
   readonly #servers: readonly NodeStates[]
   readonly #rounds: Rounds
   readonly #setup: readonly SetupEvent[] | undefined
@@ -45,17 +37,13 @@ export class Search {
   #depthEnd = 0
 
   constructor(
-    { bounds, setup, start }: Origin,
-    cache: StepCache,
-    happened: EventCounts = new EventCounts(),
+    { bounds, setup, isFifo }: Pick<Space<unknown, unknown>, 'bounds' | 'setup' | 'isFifo'>,
+    { context, servers }: StepCache,
   ) {
-    const { context, servers } = cache
-    this.happened = happened
-    this.#start = start
     this.context = context
     this.#servers = servers
     this.#setup = setup
-    this.#rounds = new Rounds(cache, bounds)
+    this.#rounds = new Rounds(this.#servers, this.context.checker, bounds, isFifo)
     this.#row = new Int32Array(servers.length + 2)
     this.#usedMax = new Uint8Array(this.#rounds.boundNames.length)
     this.states = new ClusterStates(this.#row.length, this.#usedMax.length)
@@ -78,6 +66,13 @@ export class Search {
     return Object.fromEntries(boundNames.map((name, at) => [name, highest(name, at)]))
   }
 
+  /** How often each kind of event has had an effect. `nodes` and the levels are no events. */
+  get happened(): Readonly<Record<string, number>> {
+    const { boundNames, levels } = this.#rounds
+    const kinds = boundNames.filter((name) => name !== 'nodes' && !levels.reached.has(name))
+    return Object.fromEntries(kinds.map((kind) => [kind, this.#happened.counts.get(kind) ?? 0]))
+  }
+
   /**
    * Tries all rounds after the next state. `AsyncSteps` may interrupt and repeat this. A large cluster has very
    * many, so `mustEnd` is polled after each, and leaves the state unfinished.
@@ -85,9 +80,10 @@ export class Search {
   advance(mustEnd: () => boolean): void {
     let isEnded = false
     const from = this.#at
-    const { used } = this.#rounds
+    const { used, happened } = this.#rounds
+    // An attempt that was interrupted does not count.
+    happened.counts.clear()
     const before = from < 0 ? undefined : this.states.row(from)
-    this.#rounds.happened.fill(0)
     this.#roundsAfter(from, (checkerState) => {
       if (typeof checkerState !== 'number') {
         this.finding = { violation: checkerState, from, round: this.#rounds.round }
@@ -103,19 +99,18 @@ export class Search {
       this.states.add(row, used, from)
       return false
     })
-    this.happened.add(this.#rounds)
+    for (const [kind, count] of happened.counts) this.#happened.add(kind, count)
     if (isEnded || this.finding !== undefined || ++this.#at < this.#depthEnd) return
     if (from >= (this.#setup?.length ?? 0) && !this.isExhausted) this.depth++
     this.#depthEnd = this.states.size
   }
 
-  /** The rounds that lead to a finding, from `start` or the start of the servers on. */
+  /** The rounds that lead to a finding, from the start of the servers on. */
   async pathTo({ from, round }: Finding): Promise<readonly Round[]> {
     const path = [round]
     const { states } = this
     const rounds = this.#rounds
-    const first = this.#start === undefined ? 0 : 1
-    for (let state = from; state >= first; state = states.parent(state)) {
+    for (let state = from; state >= 0; state = states.parent(state)) {
       const isThere: OnEnd = (checkerState) =>
         typeof checkerState === 'number' &&
         areEqual(this.#rowAfter(states.parent(state), checkerState), states.row(state)) &&
@@ -128,12 +123,6 @@ export class Search {
 
   #roundsAfter(state: number, onEnd: OnEnd): void {
     const rounds = this.#rounds
-    if (state < 0 && this.#start !== undefined) {
-      rounds.states.push(...this.#start.states)
-      for (const { look } of rounds.states) rounds.levels.admits(look)
-      rounds.held = this.#start.held
-      return void onEnd(this.#start.checkerState)
-    }
     if (state < 0) return rounds.first(onEnd, this.#setup === undefined)
     const row = this.states.row(state)
     for (const [nodeIndex, { interned }] of this.#servers.entries()) {

@@ -25,12 +25,9 @@ export interface Space<Config, Op> {
 export interface Choice<Config> extends SearchSpace<Config> {
   /** Names of rules that are broken on purpose. */
   readonly flaws?: readonly string[]
-  /** Names of default searches, or `random` and `swarm`. `bounds` and `config` then apply to each of them. */
+  /** Names of default searches. `bounds` and `config` then apply to each of them. */
   readonly searches?: readonly string[]
 }
-
-/** The searches that sample runs. Every lab has them, unless one of its own searches has that name. */
-export const randomSearchNames = ['random', 'swarm'] as const
 
 const defaultBounds: Bounds = {
   crashes: 1,
@@ -45,7 +42,7 @@ const defaultBounds: Bounds = {
   duplicates: 0,
 }
 /** A bound's usage is stored in one byte, and a set of servers in a bit mask. */
-export const boundMax = 255
+const boundMax = 255
 const serversMax = 30
 
 /** The searches to run: the lab's own, or else its bounds with those of the flaws and the caller. */
@@ -90,7 +87,7 @@ export function spacesOf<Config, Op, Value>(
 function pick(names: readonly string[], chosen: readonly string[]): readonly string[] {
   const unknown = chosen.find((name) => !names.includes(name))
   if (unknown === undefined) return [...new Set(chosen)]
-  const text = `This lab has no search '${unknown}'. It has: ${[...new Set([...names, ...randomSearchNames])].join(', ')}.`
+  const text = `This lab has no search '${unknown}'. It has: ${names.join(', ')}.`
   throw new ExploreError('bad-search', text)
 }
 
@@ -113,7 +110,7 @@ function checkedSearch<Config>(
 }
 
 /** Merges the lab's bounds and settings with those of the layers. Later ones take precedence. */
-export function spaceOf<Config, Op, Value>(
+function spaceOf<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   exploring: Exploring<Config>,
   flaws: readonly string[],
@@ -160,11 +157,6 @@ export function spaceOf<Config, Op, Value>(
   }
   const isFifo = lab.scenario.net?.fifo ?? lab.net.fifo
   return { name, exploring, bounds, setup, isFifo, mustReach: true, scenario, servers }
-}
-
-/** The bounds that limit something. */
-export function finiteOf(bounds: Bounds): Bounds {
-  return Object.fromEntries(Object.entries(bounds).filter(([, bound]) => bound !== Infinity))
 }
 
 function checkBounds(bounds: Bounds, known: readonly string[]): void {

@@ -11,6 +11,7 @@ import { microseconds, SimClock } from '../clock.ts'
 import { SimDisk } from '../disk.ts'
 import { Draws } from '../draws.ts'
 import { scheduledStreamPrefix } from '../node.ts'
+import type { PlainData } from './plain-data.ts'
 
 /** An incarnation's initial state, as plain data. */
 export interface InitialState {
@@ -31,8 +32,7 @@ export interface Sent {
 /** State shared by all nodes of a search. */
 export interface NodeEnvironment {
   readonly seed: number
-  /** Freezes what a process sends or stores. */
-  freeze(value: unknown): void
+  readonly data: PlainData
   readonly marks: Set<string>
 }
 
@@ -46,8 +46,6 @@ export class StandaloneNode implements Context {
   readonly timers: Set<string> = new Set()
   /** The outbox, which the caller drains. */
   sent: Sent[] = []
-  /** The marks since the caller last took them. */
-  marks: string[] = []
   /** How many requests it has got from the client. */
   requests = 0
   readonly #environment: NodeEnvironment
@@ -126,7 +124,7 @@ export class StandaloneNode implements Context {
   }
 
   send(to: NodeId, message: Message): void {
-    this.#environment.freeze(message)
+    this.#environment.data.freeze(message)
     this.sent.push({ to, message })
   }
 
@@ -144,22 +142,21 @@ export class StandaloneNode implements Context {
   }
 
   append(entry: unknown): number {
-    this.#environment.freeze(entry)
+    this.#environment.data.freeze(entry)
     return this.disk.append(entry)
   }
 
   saveSnapshot(snapshot: unknown, keepFrom: number): void {
-    this.#environment.freeze(snapshot)
+    this.#environment.data.freeze(snapshot)
     this.disk.save(snapshot, keepFrom)
   }
 
   compact(snapshot: unknown, keepFrom: number): void {
-    this.#environment.freeze(snapshot)
+    this.#environment.data.freeze(snapshot)
     this.disk.compact(snapshot, keepFrom, 1)
   }
 
   mark(name: string): void {
-    this.marks.push(name)
     this.#environment.marks.add(name)
   }
 }

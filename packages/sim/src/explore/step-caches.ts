@@ -2,10 +2,9 @@ import type { Bounds, Exploring } from '../lab/exploring.ts'
 import { platformTurn } from '../turn.ts'
 import { AsyncSteps } from './async-steps.ts'
 import { Fingerprints } from './fingerprints.ts'
-import { HeldMessages } from './held-messages.ts'
 import { Inputs } from './inputs.ts'
 import { NodeStates, type SearchContext } from './node-states.ts'
-import { freezePlain, PlainData } from './plain-data.ts'
+import { PlainData } from './plain-data.ts'
 import type { Introspection } from './platform.ts'
 import type { Space } from './space.ts'
 import { StepChecker } from './step-checker.ts'
@@ -37,7 +36,7 @@ export function withStepCaches<Config, Op>(
   })
 }
 
-export function widestOf(all: readonly Bounds[]): Bounds {
+function widestOf(all: readonly Bounds[]): Bounds {
   const names = Object.keys(all[0] ?? {})
   return Object.fromEntries(
     names.map((name) => [name, Math.max(...all.map((bounds) => bounds[name] ?? 0))]),
@@ -48,7 +47,7 @@ export function widestOf(all: readonly Bounds[]): Bounds {
 export function stepCacheOf<Config, Op>(
   { servers, scenario, ...space }: Space<Config, Op>,
   bounds: Bounds,
-  data: PlainData | undefined,
+  data: PlainData,
   fingerprints: SearchContext['fingerprints'],
 ): StepCache {
   const exploring = space.exploring as Exploring
@@ -57,11 +56,9 @@ export function stepCacheOf<Config, Op>(
     exploring,
     seed: scenario.seed,
     data,
-    freeze: data === undefined ? freezePlain : (value) => data.freeze(value),
     servers: ids,
     nodes: servers.flatMap(({ id, is }) => (is === 'node' ? [id] : [])),
     inputs: new Inputs(ids, data),
-    heldMessages: new HeldMessages(space.isFifo),
     checker: new StepChecker(exploring, bounds, data),
     asyncSteps: new AsyncSteps(platformTurn()),
     fingerprints,

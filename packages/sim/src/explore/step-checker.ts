@@ -4,7 +4,7 @@ import { deepFreeze } from '../freeze.ts'
 import type { Bounds, Exploring, Observation } from '../lab/exploring.ts'
 import type { InvariantViolation } from '../lab/invariant-violation.ts'
 import { ExploreError } from './explore-error.ts'
-import { copySharing, type PlainData } from './plain-data.ts'
+import type { PlainData } from './plain-data.ts'
 
 /** An interned result of the lab's `look`: the part of a process's state that its checker needs. */
 export interface Projection {
@@ -21,58 +21,35 @@ export interface CachedObservation {
   readonly results: Map<number, number | InvariantViolation>
 }
 
-interface CheckedStep {
-  readonly observations: readonly CachedObservation[]
-  readonly thrown: InvariantViolation | undefined
-}
-
-/**
- * Memoizes the lab's step checker. `checkerState` is the ID of the checker's state; 0 is the empty state.
- * Without `data` it does not look for equal projections, observations and states.
- */
+/** Memoizes the lab's step checker. `checkerState` is the ID of the checker's state; 0 is the empty state. */
 export class StepChecker {
   readonly #exploring: Exploring
   readonly #bounds: Bounds
-  readonly #data: PlainData | undefined
-  #projectionCount = 0
+  readonly #data: PlainData
   readonly #projections = new Map<number, Projection>()
   readonly #observations = new Map<string, CachedObservation>()
-  readonly #states: Iterable<readonly [string, unknown]>[] = [[]]
+  readonly #states: (readonly (readonly [string, unknown])[])[] = [[]]
   readonly #stateIds = new Map<number, number>()
 
-  constructor(exploring: Exploring, bounds: Bounds, data: PlainData | undefined) {
+  constructor(exploring: Exploring, bounds: Bounds, data: PlainData) {
     this.#exploring = exploring
     this.#bounds = bounds
     this.#data = data
-    if (data !== undefined) this.#stateIds.set(data.numberOf([]), 0)
+    this.#stateIds.set(data.numberOf([]), 0)
   }
 
-  /** It is `before` itself if the look has not changed. */
-  project(process: Process, before: Projection | undefined): Projection {
+  project(process: Process): Projection {
     const projected = this.#exploring.look(process)
-    if (this.#data === undefined) {
-      const value = copySharing(projected, before?.value)
-      return before !== undefined && value === before.value ? before : this.#projectionOf(value)
-    }
     const number = this.#data.numberOf(projected)
     let look = this.#projections.get(number)
     if (look === undefined) {
       const value = decodedCopy(projected)
       deepFreeze(value)
-      look = this.#projectionOf(value)
+      const levels = this.#exploring.levels?.(value) ?? {}
+      look = { number, value, levels, isWithin: isWithin(levels, this.#bounds) }
       this.#projections.set(number, look)
     }
     return look
-  }
-
-  #projectionOf(value: unknown): Projection {
-    const levels = this.#exploring.levels?.(value) ?? {}
-    return {
-      number: this.#projectionCount++,
-      value,
-      levels,
-      isWithin: isWithin(levels, this.#bounds),
-    }
   }
 
   cachedObservation(
@@ -82,13 +59,11 @@ export class StepChecker {
     replies: readonly Message[],
   ): CachedObservation {
     const [before, look] = projections
-    const observation = { node, look: look.value, before: before?.value, request, replies }
-    const data = this.#data
-    if (data === undefined) return { observation, results: new Map() }
-    const messages = [request, ...replies].map((message) => data.freeze(message))
+    const messages = [request, ...replies].map((message) => this.#data.freeze(message))
     const key = `${node} ${before?.number} ${look.number} ${messages.join()}`
     let cachedObservation = this.#observations.get(key)
     if (cachedObservation === undefined) {
+      const observation = { node, look: look.value, before: before?.value, request, replies }
       cachedObservation = { observation, results: new Map() }
       this.#observations.set(key, cachedObservation)
     }
@@ -96,17 +71,7 @@ export class StepChecker {
   }
 
   /** Returns the checker's state after a step, or the violation. */
-  after(before: number, { observations, thrown }: CheckedStep): number | InvariantViolation {
-    let checkerState = before
-    for (const cachedObservation of observations) {
-      const result = this.#judge(checkerState, cachedObservation)
-      if (typeof result !== 'number') return result
-      checkerState = result
-    }
-    return thrown ?? checkerState
-  }
-
-  #judge(
+  judge(
     checkerState: number,
     { observation, results }: CachedObservation,
   ): number | InvariantViolation {
@@ -120,7 +85,6 @@ export class StepChecker {
   }
 
   #numberOf(state: ReadonlyMap<string, unknown>): number {
-    if (this.#data === undefined) return this.#states.push(state) - 1
     const entries = [...state].sort(([a], [b]) => (a < b ? -1 : 1))
     for (const [, value] of entries) this.#data.freeze(value)
     const content = this.#data.numberOf(entries)

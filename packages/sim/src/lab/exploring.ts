@@ -96,19 +96,6 @@ export interface Exploring<Config = object, Look = unknown> extends SearchSpace<
    * `partialWrites` that applies.
    */
   readonly searches?: Readonly<Record<string, NamedSearch<Config>>>
-  /**
-   * Draws the bounds and settings for a batch of random runs. They replace the lab's own. By default a batch has
-   * the settings of one default search, and four times the widest bounds that these settings have in any of them,
-   * but no more `nodes` and `lostDisks`.
-   */
-  drawSpace?(draw: (label: string) => number): SearchSpace<Config>
-  /**
-   * Names the unusual situations that the servers are in, such as 'logs conflict'. Random runs search on from
-   * these states, most of all from the rarest. It only steers them, so it can cause no false alarm.
-   */
-  unusual?(looks: ReadonlyMap<NodeId, Look>): readonly string[]
-  /** Whether the lab's swarm takes turns with the random runs. It adds time, and the lab's other checkers. */
-  readonly includesSwarm?: boolean
   /** What a flaw changes in the lab's `bounds` and `config`. It changes none of the lab's `searches`. */
   readonly flaws?: Readonly<Record<string, SearchSpace<Config>>>
 }

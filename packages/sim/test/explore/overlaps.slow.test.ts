@@ -1,7 +1,89 @@
-import type { Context, Process } from '@lockstep/process'
-import { type Bounds, explore, type Exploring, type Lab, parseScenario, run } from '@lockstep/sim'
+import type { Context, Message, Process } from '@lockstep/process'
+import {
+  type Bounds,
+  explore,
+  type Exploring,
+  type Lab,
+  parseScenario,
+  run,
+  withServers,
+} from '@lockstep/sim'
 import { describe, expect, test } from 'vitest'
-import { labOf, receiving, tickets, writing } from './small-labs.ts'
+import { backupLab } from './backup-lab.ts'
+
+type Note = Message & { readonly value?: number }
+
+/** Servers of this kind, whose replies to the client must never repeat or be 'bad'. */
+function labOf(
+  nodes: number,
+  build: (context: Context) => Partial<Process>,
+  own: Partial<Exploring> = {},
+): Lab {
+  const ids = Array.from({ length: nodes }, (_, index) => `n${index + 1}`)
+  const idle = { start() {}, receive() {}, timeout() {} }
+  const servers = ids.map((id) => ({
+    id,
+    build: (context: Context) => ({ ...idle, view: () => id, ...build(context) }),
+  }))
+  return {
+    ...withServers(backupLab, () => servers),
+    exploring: {
+      bounds: { nodes, requests: 1, crashes: 0 },
+      requests: (process) =>
+        process.view() === 'n1'
+          ? []
+          : [{ name: 'go', message: { type: 'go' }, counts: 'requests' }],
+      look: () => null,
+      judge({ replies }, past) {
+        for (const { type } of replies) {
+          if (type === 'bad' || past.has(type)) return { invariant: 'good', text: type }
+          past.set(type, true)
+        }
+        return undefined
+      },
+      ...own,
+    },
+  }
+}
+
+/** Each server reads a counter at n1, writes it back plus one, and issues that number. */
+function tickets(context: Context): Partial<Process> {
+  let counter = 0
+  const send = (to: string, type: string, value?: number) =>
+    context.send(to, { type, value } as Note)
+  return {
+    receive(from, { type, value = 0 }: Note) {
+      if (type === 'go') send('n1', 'read')
+      if (type === 'read') send(from, 'value', counter)
+      if (type === 'value') send('n1', 'write', value + 1)
+      if (type === 'write') send(from, 'written', (counter = value))
+      if (type === 'written') context.send('c0', { type: `ticket ${value}` })
+    },
+  }
+}
+
+/** n2 sends 'a' and 'b' to n1, which must not get the sequence `bad`. */
+function receiving(bad: string): (context: Context) => Partial<Process> {
+  return (context) => {
+    let got = ''
+    return {
+      receive(_, { type }) {
+        if (type === 'go') for (const one of 'ab') context.send('n1', { type: one })
+        else if ((got += type) === bad) context.send('c0', { type: 'bad' })
+      },
+    }
+  }
+}
+
+/** A request writes three entries, and a restart must not find exactly two. */
+function writing(context: Context): Partial<Process> {
+  return {
+    start: ({ entries }) => entries.length === 2 && context.send('c0', { type: 'bad' }),
+    receive() {
+      for (const entry of 'abc') context.append(entry)
+    },
+  }
+}
 
 const serial = { overlaps: 0, delays: 0, stalls: 0, duplicates: 0, partialWrites: 0 }
 const ticketLab = labOf(3, tickets, { bounds: { nodes: 3, requests: 2, crashes: 0 } })
@@ -224,5 +306,44 @@ describe("a lab's own searches", () => {
       is: 'unknown',
       text: expect.stringContaining(`the setup's {"do":"request","node":"n1"`),
     })
+  })
+})
+
+describe('a verdict claims an overlap', () => {
+  const claimsOverlap = async (build, own) => {
+    const { verdict, leavesOut } = await explore(
+      labOf(2, build, { judge: () => undefined, ...own }),
+      { searches: ['overlaps'] },
+    )
+    const isClaimed = verdict.text.includes('1 overlap')
+    expect(leavesOut.join().includes('in flight (none happened)')).toBe(!isClaimed)
+    return isClaimed
+  }
+  const bounds = { nodes: 2, requests: 2, crashes: 0 }
+
+  test('only with a second request', async () => {
+    expect(await claimsOverlap(tickets, {})).toBe(false)
+    expect(await claimsOverlap(tickets, { bounds })).toBe(true)
+  })
+
+  test.each([false, true])('only if that is no retry: distinct ids %s', async (isDistinct) => {
+    const deduplicating = (context: Context) => {
+      const seen = new Set()
+      return {
+        receive: (from, { id }) =>
+          from === 'c0' && !seen.has(id) && seen.add(id) && context.send('n1', { type: 'work' }),
+      }
+    }
+    const requests = (process, _, earlier) =>
+      process.view() === 'n1'
+        ? []
+        : [
+            {
+              name: 'go',
+              message: { type: 'go', id: isDistinct ? earlier : 0 },
+              counts: 'requests',
+            },
+          ]
+    expect(await claimsOverlap(deduplicating, { bounds, requests })).toBe(isDistinct)
   })
 })

@@ -1,14 +1,12 @@
 /** The setup of `lockstep explore tx` for two-phase commit: bounds, stimuli, and pure invariants. */
 import type { Process } from '@lockstep/process'
 import type {
-  Draw,
   Exploring,
   InvariantViolation,
   NamedSearch,
   Observation,
   Bounds,
   PossibleRequest,
-  SearchSpace,
 } from '@lockstep/sim'
 import { BankServer, type Outcomes } from './bank.ts'
 import type { TxLabConfig } from './config.ts'
@@ -165,25 +163,6 @@ const searches: Readonly<Record<string, NamedSearch<TxLabConfig>>> = {
   'tree-of-services': only({ crashes: 1, cuts: 1, partitions: 0 }, { services: 'tree' }),
 }
 
-/** The bounds and settings of a batch of random runs. */
-function drawSpace(draw: Draw): SearchSpace<TxLabConfig> {
-  const faults = {
-    crashes: 6,
-    partialWrites: 4,
-    stalls: 30,
-    cuts: 30,
-    overlaps: 30,
-    delays: 40,
-    duplicates: 4,
-  }
-  const work = { transfers: 4, onePhase: 3, reads: 3, timeouts: Infinity }
-  const services = (['direct', 'chain', 'tree'] as const)[Math.floor(7 * draw('services'))]
-  return {
-    bounds: { nodes: draw('one coordinator') < 0.7 ? 1 : 2, ...work, ...faults },
-    config: { ...(services && { services }) },
-  }
-}
-
 /** How `explore` searches two-phase commit. `onePhase` counts transfers within one bank. */
 export const exploring: Exploring<TxLabConfig, TxLook> = {
   bounds: {
@@ -205,8 +184,6 @@ export const exploring: Exploring<TxLabConfig, TxLook> = {
       ? undefined
       : "Only two-phase commit with a log on disk can be searched. Set mode to 'xa' and log to 'disk'.",
   searches,
-  drawSpace,
-  includesSwarm: true,
   flaws: flawSpaces,
   marks: ['committed'],
   leavesOut: ['branches that stay prepared for ever', 'TCC, AT, sagas, and the log in Raft'],

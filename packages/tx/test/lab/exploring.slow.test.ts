@@ -37,6 +37,15 @@ test('two-phase commit holds in every run with a crash, a cut and a stalled disk
   expect(search.marks).toContain('committed a part after a failure')
 })
 
+test('the branch that a duplicated call prepares after the commit is no second debit', async () => {
+  const bounds = { duplicates: 1, timeouts: 0, crashes: 0, cuts: 0, stalls: 0, partitions: 0 }
+  const search = await explore(txLab, { bounds, config: { services: 'direct' } })
+  expect(search.verdict).toMatchObject({
+    is: 'holds',
+    text: expect.stringContaining('1 duplicated message'),
+  })
+})
+
 test.each(['try-repeated', 'log-without-fence'])('a search refuses the flaw %s', async (flaw) => {
   await expect(explore(txLab, { flaws: [flaw] })).rejects.toMatchObject({ code: 'bad-search' })
 })

@@ -13,7 +13,6 @@ import type { Position } from '../core/history.ts'
 import { follows, isSameZxid, noZxid, type Zxid, zxidText } from '../core/zxid.ts'
 import { primaryOrderViolation, totalOrderViolation } from './invariants.ts'
 import type { LabServer, Submit } from './lab-server.ts'
-import { drawSpace } from './random-space.ts'
 import { verdicts } from './reports.ts'
 import { compacting, searches } from './searches.ts'
 import type { ZabLabConfig } from './work.ts'
@@ -174,31 +173,6 @@ function checkDurability(
   return verdicts.broken('durability', fact)
 }
 
-/** The situations from which random runs search on. In each, the next election or synchronization has much to get right. */
-function unusual(looks: ReadonlyMap<string, ZabLook>): readonly string[] {
-  const all = [...looks.values()]
-  const conflicts = all.flatMap((a) =>
-    a.zxids.flatMap((zxid, at) => {
-      const index = a.compacted + at + 1
-      const isContested = all.some(
-        (b) => !isSameZxid(b.zxids[index - b.compacted - 1] ?? zxid, zxid),
-      )
-      return isContested ? [index] : []
-    }),
-  )
-  const delivered = Math.max(...all.map(({ applied }) => applied.index))
-  const epoch = Math.max(...all.map(({ acceptedEpoch }) => acceptedEpoch))
-  const situations = {
-    'a proposal has outlived its epoch': all.some(
-      ({ compacted, zxids, acceptedEpoch }) =>
-        acceptedEpoch < epoch && compacted + zxids.length > delivered,
-    ),
-    'proposals conflict': conflicts.length > 0 && Math.min(...conflicts) > delivered,
-    'a proposal conflicts with a delivery': conflicts.some((index) => index <= delivered),
-  }
-  return Object.entries(situations).flatMap(([name, isSo]) => (isSo ? name : []))
-}
-
 /** A server's writes have distinct keys, so a state shows every write that went into it. */
 function requests(process: Process, _nodes: unknown, earlier = 0): readonly PossibleRequest[] {
   const { zab } = process as LabServer
@@ -261,9 +235,6 @@ export const exploring: Exploring<ZabLabConfig, ZabLook> = {
   },
   levels: ({ acceptedEpoch, elections }) => ({ epochs: acceptedEpoch, elections }),
   searches,
-  drawSpace,
-  unusual,
-  includesSwarm: true,
   flaws,
   marks: ['became leader', 'became up to date'],
   leavesOut: ['reads, and the connections of clients', 'packets that a channel sends again'],

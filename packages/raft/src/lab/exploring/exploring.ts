@@ -7,10 +7,8 @@ import type { RaftLabConfig } from '../work.ts'
 import { flawSpaces } from './flaw-spaces.ts'
 import { judge } from './judge.ts'
 import { look, type RaftLook } from './look.ts'
-import { drawSpace } from './random-space.ts'
 import { requests } from './requests.ts'
 import { searches } from './searches.ts'
-import { unusual } from './unusual.ts'
 
 /**
  * Assigns each timer to a bound of the search. Bootstrap attempts have their own bounds, one for n1 and one
@@ -67,8 +65,5 @@ export const exploring: Exploring<RaftLabConfig, RaftLook> = {
     'with preVote or checkQuorum, a vote for a rival before the election timer of the voter has fired',
   ],
   searches,
-  drawSpace,
-  unusual,
-  includesSwarm: true,
   flaws: flawSpaces,
 }

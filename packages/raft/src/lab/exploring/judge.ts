@@ -19,7 +19,7 @@ import type { InvariantViolation, Observation } from '@lockstep/sim'
 import type { ClientReply, ClientRequest } from '../../core/messages.ts'
 import type { StoreOp, StoreValue } from '../../store/operation.ts'
 import { verdicts } from '../english.ts'
-import { type RaftLook, termAt } from './look.ts'
+import type { RaftLook } from './look.ts'
 import { firstReadId, putsIn } from './requests.ts'
 
 type Step = Observation<RaftLook>
@@ -56,6 +56,10 @@ export function judge(step: Step, past: CheckerState): MaybeViolation {
 function putIfAbsent<Value>(past: CheckerState, key: string, value: Value): Value {
   if (!past.has(key)) past.set(key, value)
   return past.get(key) as Value
+}
+
+function termAt({ base, baseTerm, entries }: RaftLook, index: number): number | undefined {
+  return index === base ? baseTerm : entries[index - base - 1]?.term
 }
 
 function leads(look: RaftLook | undefined, term: number): boolean {
@@ -131,8 +135,7 @@ function byTerm(past: CheckerState, prefix: string): readonly (readonly [number,
     .map(([key, value]) => [Number(key.slice(prefix.length)), value])
 }
 
-function checkLogMatching({ node, look, before }: Step, past: CheckerState): MaybeViolation {
-  if (look.entries === before?.entries && look.baseTerm === before.baseTerm) return undefined
+function checkLogMatching({ node, look }: Step, past: CheckerState): MaybeViolation {
   for (const { index, term, command } of look.entries) {
     const own = { command: JSON.stringify(command), before: termAt(look, index - 1) ?? 0 }
     const known = putIfAbsent(past, `entry ${index} ${term}`, own)

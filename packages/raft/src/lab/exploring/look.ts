@@ -1,10 +1,10 @@
-import type { NodeId, Process } from '@lockstep/process'
+import type { Process } from '@lockstep/process'
 import type { Entry } from '../../core/command.ts'
 import type { Role } from '../../core/node-state.ts'
 import type { StoreNode } from '../../store/node.ts'
 import { digestOf } from '../state-digest.ts'
 
-/** The part of a node's state that the search needs. */
+/** The part of a node's state that the search's checker needs. */
 export interface RaftLook {
   readonly role: Role
   readonly term: number
@@ -20,39 +20,14 @@ export interface RaftLook {
   /** The store's revision, which each put raises by one. */
   readonly revision: number
   readonly hasCaughtUp: boolean
-  /** The index up to which its disk has the log. */
-  readonly durable: number
-  /** The voters, in two groups during a joint change. */
-  readonly groups: readonly (readonly NodeId[])[]
-  /** A leader's match index for each follower. */
-  readonly matches: readonly (readonly [NodeId, number])[]
 }
 
 export function look(process: Process): RaftLook {
   const { raft, store, node } = process as StoreNode
   const { role, term, commit, applied, log, hasCaughtUp } = raft
-  const { base, baseTerm, durable, groups } = log
-  const matches = raft.followers.map(({ id, match }) => [id, match] as const)
+  const { base, baseTerm } = log
   const state = digestOf(store.state, node.replica.sessions.table)
   const entries = log.between(base, log.last)
   const { revision } = store
-  return {
-    role,
-    term,
-    commit,
-    applied,
-    base,
-    baseTerm,
-    entries,
-    state,
-    revision,
-    hasCaughtUp,
-    durable,
-    groups,
-    matches,
-  }
-}
-
-export function termAt({ base, baseTerm, entries }: RaftLook, index: number): number | undefined {
-  return index === base ? baseTerm : entries[index - base - 1]?.term
+  return { role, term, commit, applied, base, baseTerm, entries, state, revision, hasCaughtUp }
 }

@@ -249,7 +249,6 @@ export const paxosChallenge: Challenge = protocolChallenge<
   }),
   clientsMax: 6,
   availableWith: 'majority',
-  isAsynchronous: true,
   // Every attempt starts another proposer, and too many of them outbid each other whatever their backoff is.
   attemptMs: 6_000,
   finalReads: [propose('n1', 'X'), propose('n3', 'Y')],

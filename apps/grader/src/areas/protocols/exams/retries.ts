@@ -41,7 +41,6 @@ function atMostOnceChallenge(): Challenge {
   return protocolChallenge<NodeOperation>(atMostOnce, {
     operation: ({ index, client }) => increment(`c${client + 1}`, index + 1),
     vary: anyClients,
-    isAsynchronous: true,
     clientsMax: 500,
     finalReads: [increment('final', 1)],
     replies: { Increment: resultTypes.number },
@@ -88,7 +87,6 @@ function uniqueIdsChallenge(): Challenge {
   return protocolChallenge<NodeOperation>(uniqueIds, {
     operation: ({ node }) => next(node),
     availableWith: 'nobody',
-    isAsynchronous: true,
     clientsMax: 500,
     finalReads: ['n1', 'n2', 'n3'].map(next),
     replies: { Next: resultTypes.upTo(99_999) },
