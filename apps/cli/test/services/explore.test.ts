@@ -13,7 +13,7 @@ describe('explore', () => {
         end: 'counterexample',
         asExpected: true,
         bounds: { nodes: 2 },
-        swarm: { firstSeed: 1 },
+        swarm: { firstSeed: 1, runs: 0 },
         searches: expect.arrayContaining([
           expect.objectContaining({ name: 'two-voters', end: 'counterexample' }),
         ]),

@@ -51,10 +51,12 @@ export class Scheduler<Config, Op, Value> {
   async run(): Promise<OpenSearch<Config, Op> | undefined> {
     const turn = platformTurn()
     const swarm = this.#swarm
+    // A named flaw is there to be shown, and a search's counterexample shows it best.
+    const headStart = (this.#options.flaws ?? []).length > 0 ? Infinity : headStartWork
     while (swarm?.violation === undefined) {
       const checkAt = this.#nextCheckAt
       const open = this.limit === undefined ? this.#set.next : undefined
-      const isAhead = this.#work > headStartWork + workPerSwarmStep * (swarm?.steps ?? 0)
+      const isAhead = this.#work > headStart + workPerSwarmStep * (swarm?.steps ?? 0)
       if (swarm !== undefined && (open === undefined || isAhead) && this.#hasBudget(swarm)) {
         const beganAt = systemClock.elapsed()
         await swarm.advance()
