@@ -28,6 +28,7 @@ const alphabets: readonly (readonly string[])[] = [
   ['订', '单', '订单'],
   ['\u00e9', 'e\u0301', 'e'],
   ['null', 'undefined', 'false', '0', 'none'],
+  ['constructor', 'toString'],
   [longText, '1', '2'],
 ]
 const roundNumbers = [

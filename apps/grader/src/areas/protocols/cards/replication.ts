@@ -62,7 +62,7 @@ export const primaryBackup: ChallengeCard = {
       task: [
         'Two nodes keep a register that starts at 0. In view 1, n1 is the primary and n2 its backup. When the given view service loses touch with one of them, it sends view 2, in which the other one is the primary without a backup.',
         "Answer `Write` and `Read`, or return `'not-primary'`. A client’s request arrives at most once. Links fail and nodes pause, but none crashes.",
-        'The values are any 32-bit integers, and may recur. The primary of view 2 must take over within 0.8 s, and then answer within 0.5 s. Once the faults end, every request must be answered within 2.5 s.',
+        'The values are integers between −10⁹ and 10⁹, and may recur. The primary of view 2 must take over within 0.8 s, and then answer within 0.5 s. Once the faults end, every request must be answered within 2.5 s.',
         runLimits.en,
       ],
       goals: {
@@ -85,7 +85,7 @@ export const primaryBackup: ChallengeCard = {
       task: [
         '两个节点维护一个初值为 0 的寄存器。在视图 1 中，n1 是主节点，n2 是备节点。现成的视图服务与其中一个失联后会发出视图 2：另一个节点成为主节点，没有备节点。',
         "请响应 `Write` 和 `Read`，或返回 `'not-primary'`。客户端的请求最多到达一次。链路会出故障，节点会停顿，但不会崩溃。",
-        '写入的值是任意的 32 位整数，可以重复。视图 2 的主节点必须在 0.8 秒内接管，之后在 0.5 秒内响应。故障结束后，每个请求必须在 2.5 秒内得到响应。',
+        '写入的值是 −10⁹ 到 10⁹ 之间的整数，可以重复。视图 2 的主节点必须在 0.8 秒内接管，之后在 0.5 秒内响应。故障结束后，每个请求必须在 2.5 秒内得到响应。',
         runLimits.zh,
       ],
       goals: {
@@ -154,7 +154,7 @@ export const abd: ChallengeCard = {
       task: [
         'Three to five nodes keep a register that starts at 0. Clients send `Write` and `Read` to any node, and a request arrives at most once.',
         'There is no leader. Nodes crash, and messages get lost, duplicated and reordered. The algorithm is named after Attiya, Bar-Noy and Dolev.',
-        'The values are any 32-bit integers, and may recur. While a minority is down, a node must answer within 0.9 s. Once the faults end, every request must be answered within 1.5 s.',
+        'The values are integers between −10⁹ and 10⁹, and may recur. While a minority is down, a node must answer within 0.9 s. Once the faults end, every request must be answered within 1.5 s.',
         runLimits.en,
       ],
       goals: {
@@ -176,7 +176,7 @@ export const abd: ChallengeCard = {
       task: [
         '三到五个节点维护一个初值为 0 的寄存器。客户端把 `Write` 和 `Read` 发给任意节点，请求最多到达一次。',
         '这里没有 Leader。节点会崩溃，消息会丢失、重复和乱序。该算法以 Attiya、Bar-Noy 和 Dolev 三人命名。',
-        '写入的值是任意的 32 位整数，可以重复。少数节点宕机时，节点必须在 0.9 秒内响应。故障结束后，每个请求必须在 1.5 秒内得到响应。',
+        '写入的值是 −10⁹ 到 10⁹ 之间的整数，可以重复。少数节点宕机时，节点必须在 0.9 秒内响应。故障结束后，每个请求必须在 1.5 秒内得到响应。',
         runLimits.zh,
       ],
       goals: { linearizable: '读写满足线性一致性', available: '少数节点宕机时操作仍能成功' },
