@@ -27,7 +27,10 @@ export function explorationRows(result: Exploration, seconds: number): string[][
 
 function searchRows({ bounds, config, searches = [], swarm }: Exploration): string[][] {
   if (swarm?.failingSeed !== undefined)
-    return [['Found by', `the swarm, with seed ${swarm.failingSeed}`]]
+    return labelled('Found by', [
+      `the swarm, with seed ${swarm.failingSeed}`,
+      "It draws the faults of the lab's scenario, beyond the searches' bounds. --steps 0 leaves it out.",
+    ])
   const finder = searches.find(({ end }) => end === 'counterexample')
   const space = [
     ['Bounds', pairsText(bounds)],

@@ -53,7 +53,7 @@ export class Scheduler<Config, Op, Value> {
     const swarm = this.#swarm
     // A named flaw is there to be shown, and a search's counterexample shows it best.
     const headStart = (this.#options.flaws ?? []).length > 0 ? Infinity : headStartWork
-    while (swarm?.violation === undefined) {
+    while (this.#swarm?.violation === undefined) {
       const checkAt = this.#nextCheckAt
       const open = this.limit === undefined ? this.#set.next : undefined
       const isAhead = this.#work > headStart + workPerSwarmStep * (swarm?.steps ?? 0)
