@@ -7,7 +7,7 @@ import { gradedIn } from './graded.ts'
 describe.for(challenges.filter(({ isProtocol }) => isProtocol))('$id', (challenge) => {
   const { id, solution, words } = challenge
   const [english = '', chinese] = [words.en, words.zh].map((one) => one?.task.join(' '))
-  const seconds = /answer within ([\d.]+) s/.exec(english)?.[1]
+  const deadlines = /answer within ([\d.]+) s/.exec(english)?.slice(1) ?? []
 
   test('the task states the shortest timeout of its clients, and the limit on steps', () => {
     const { trials, seeded } = challenge.runsOf(new Program(solution))
@@ -19,9 +19,9 @@ describe.for(challenges.filter(({ isProtocol }) => isProtocol))('$id', (challeng
       expect(task).toContain(limits.stepsMax.toLocaleString('en'))
   })
 
-  test.runIf(seconds)(
-    'during faults a reply may take as long as the task says, but not much longer',
-    async () => {
+  test.for(deadlines)(
+    'during faults a reply may take the %s s of the task, but not much longer',
+    async (seconds) => {
       const resultAfter = async (ms: number) => {
         const code = `${solution.replace('export function node', 'function prompt')}
 export const node = (self) => prompt({ ...self, on: (type, handler) => self.on(type, async (body, from) =>
