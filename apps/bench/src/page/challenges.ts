@@ -1,5 +1,5 @@
 import type { Playground } from '@lockstep/playground/browser'
-import { answers } from '@lockstep/grader/answers'
+import { answers } from '@lockstep/playground/challenge-answers'
 
 /** How long users wait from pressing Try to one kind of result. */
 export interface GradingLatency {
