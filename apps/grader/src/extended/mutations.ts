@@ -47,7 +47,7 @@ const continuation: Mutation = (draft, { node, atMs }) => {
   else addPartitions(draft, fromMs, choices.pick([1, 1, 2, 3]))
 }
 
-/** Another node asks this one just before the moment, and hears of it late. Meanwhile a newer operation completes. */
+/** Another node sends this one a request just before the moment, and the response is delayed. Meanwhile a newer operation completes. */
 const overtaking: Mutation = (draft, { node, atMs }) => {
   const { choices, script, workload, delayMs, hopMs } = draft
   const asking = draft.other(node)
