@@ -7,7 +7,6 @@ export default configOf({
   root: 'apps/playground',
   include: ['test/browser/**/*.test.ts'],
   globalSetup: ['../../test/config/bundle.ts'],
-  testTimeout: 120_000,
   // A browser waits for frames much of the time.
   maxWorkers: availableParallelism(),
 })

@@ -8,6 +8,5 @@ export default configOf({
     'apps/cli/test/services/long/etcd-clients/*.test.ts',
   ],
   env: { LOCKSTEP_REQUIRE: 'etcdctl,openssl,python-etcd,patroni,postgres,kubernetes' },
-  testTimeout: 120_000,
   maxWorkers: 1,
 })

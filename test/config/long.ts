@@ -1,4 +1,18 @@
-// `npm run test:long`. The variable is set here, because the shell of Windows has no `NAME=value command`.
-process.env['LOCKSTEP_LONG'] = '1'
+import { availableParallelism } from 'node:os'
+import services from './services.ts'
 
-export default (await import('./fast.ts')).default
+/** The service tests that take too long for `.ci/run`: `npm run test:long`. */
+export default {
+  ...services,
+  test: {
+    ...services.test,
+    include: [
+      '{packages,apps}/*/test/services/long/**/*.test.ts',
+      'test/services/long/**/*.test.ts',
+    ],
+    exclude: [],
+    testTimeout: 1_200_000,
+    // Most of these start several clusters at once, and leave no idle time.
+    maxWorkers: availableParallelism(),
+  },
+}

@@ -1,50 +1,5 @@
-import { globSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import type { RunnerTask } from 'vitest'
-import { mergeConfig } from 'vitest/config'
-import type { Reporter } from 'vitest/node'
-import { repository } from './base.ts'
+import { onMysql } from './on-mysql.ts'
 import services from './services.ts'
 
-const title = /mariadb|mysql/i
-const files = globSync(services.test?.include ?? [], { cwd: repository }).filter((file) =>
-  readFileSync(join(repository, file), 'utf8').includes("'mariadb"),
-)
-
-/** The tasks that have the title, or contain one that has. */
-function chosenOf(tasks: readonly RunnerTask[]): RunnerTask[] {
-  return tasks.filter((task) => {
-    if (title.test(task.name)) return true
-    if (task.type !== 'suite') return false
-    task.tasks = chosenOf(task.tasks)
-    return task.tasks.length > 0
-  })
-}
-
-/**
- * Vitest reports a test that the pattern leaves out as skipped. This removes those from the report, so that a
- * skip still means that something was not tested.
- */
-const withoutOtherServers: Reporter = {
-  onTestModuleCollected(module) {
-    const file: { tasks: RunnerTask[] } = Reflect.get(module, 'task')
-    file.tasks = chosenOf(file.tasks)
-    if (file.tasks.length > 0) return
-    console.error(`${module.moduleId} starts 'mariadb', but no title in it names MariaDB or MySQL.`)
-    process.exitCode = 1
-  },
-}
-
-/** Without the variable, MariaDB would pass in MySQL's name. Knip loads this file too, so only a run checks it. */
-const requireMysql: Reporter = {
-  onInit() {
-    if (!process.env['LOCKSTEP_MYSQL_BIN'])
-      throw new Error('LOCKSTEP_MYSQL_BIN must name the folder of mysqld. See CONTRIBUTING.md.')
-  },
-}
-
-/** The service tests of MariaDB, with MySQL in its place: `npm run test:mysql`. */
-export default mergeConfig(
-  { ...services, test: { ...services.test, include: files } },
-  { test: { testNamePattern: title, reporters: [requireMysql, withoutOtherServers] } },
-)
+/** `npm run test:mysql`. */
+export default onMysql(services)

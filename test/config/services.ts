@@ -4,10 +4,8 @@ import { configOf } from './base.ts'
 /** The tests that need real servers or much time: `npm run test:services`. */
 export default configOf({
   include: ['{packages,apps}/*/test/services/**/*.test.ts', 'test/services/**/*.test.ts'],
-  // The trial runs of the benchmarks, and the longest searches.
-  exclude: process.env['LOCKSTEP_LONG'] === '1' ? [] : ['**/services/long/**'],
+  exclude: ['**/services/long/**'],
   globalSetup: ['test/config/extras.ts', 'test/config/bundle.ts'],
-  testTimeout: 120_000,
   // Concurrent tests wait for the ends of leases together.
   maxConcurrency: 8,
   // These tests often wait for servers and processes, so one more worker uses the idle time.

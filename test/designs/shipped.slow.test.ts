@@ -1,15 +1,11 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { performRun } from '../../apps/cli/src/single-runs.ts'
 import {
   runsIn,
   type ShippedRun,
   type ShippedTable,
 } from '../../apps/playground/src/page/lab/design/shipped-table.ts'
-import { defaultPlan, labsWithTable, tableFile } from './shipped.ts'
-
-const stale = 'is stale. Compute it again with `npm run designs`.'
-const isLong = process.env['LOCKSTEP_LONG'] === '1'
+import { expectCurrent, shippedTableOf, stale } from './expect-current.ts'
+import { defaultPlan, labsWithTable } from './shipped.ts'
 
 /** The last run of every third cell, which moves on from row to row, and the first row's throughput. */
 function sampleOf(table: ShippedTable): readonly ShippedRun[] {
@@ -22,23 +18,10 @@ function sampleOf(table: ShippedTable): readonly ShippedRun[] {
 }
 
 describe.for(labsWithTable)('the shipped table of $name', (lab) => {
-  const read = (): ShippedTable => JSON.parse(readFileSync(tableFile(lab), 'utf8'))
-
   test('has the rows, columns and settings that the page asks for', () => {
-    expect(read().plan, `The shipped table ${stale}`).toEqual(defaultPlan(lab))
+    expect(shippedTableOf(lab).plan, `The shipped table ${stale}`).toEqual(defaultPlan(lab))
   })
 
-  test('has the results that the code gives', {
-    timeout: isLong ? 3_600_000 : 120_000,
-  }, async () => {
-    for (const { scenario, failure, result } of (isLong ? runsIn : sampleOf)(read())) {
-      const now = await performRun(
-        lab,
-        failure === undefined
-          ? { type: 'throughput', scenario }
-          : { type: 'trial', scenario, failure },
-      )
-      expect(result, `A run of the shipped table ${stale}`).toEqual(now)
-    }
-  })
+  test('has the results that the code gives, in a sample', () =>
+    expectCurrent(lab, sampleOf(shippedTableOf(lab))))
 })

@@ -6,10 +6,9 @@ import { firstViolatingSeed, seedsFile } from './search.ts'
 
 const seeds = JSON.parse(readFileSync(seedsFile, 'utf8'))
 
-/** `flaws.test.ts` replays every flaw. Shrinking does the same for all, so a quarter of each lab's will do. */
-const stride = process.env['LOCKSTEP_LONG'] === '1' ? 1 : 4
+/** `flaws.test.ts` replays every flaw, and the long tests shrink every one. This is a quarter of each lab's. */
 const flaws = labs.flatMap((lab) =>
-  lab.flaws.filter((_, i) => i % stride === 0).map(({ name }) => [lab.name, name, lab] as const),
+  lab.flaws.filter((_, i) => i % 4 === 0).map(({ name }) => [lab.name, name, lab] as const),
 )
 
 test.each(flaws)(

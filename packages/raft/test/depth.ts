@@ -1,4 +1,4 @@
-/** Whether this is `npm run test:long`, whose searches are deeper. */
+/** Whether the searches try far more seeds. */
 export const isLong: boolean = process.env['LOCKSTEP_LONG'] === '1'
 
 /** How many runs a property gets: these few, or twenty times as many in a long test. */

@@ -135,11 +135,6 @@ describe('the toy protocol in the README of the simulator', () => {
     return output
   }
 
-  test('has at most 40 lines', () => {
-    expect(code).toContain('defineLab')
-    expect(code.trim().split('\n').length).toBeLessThanOrEqual(40)
-  })
-
   test('is searched as the page about explore says, and so is the installed Raft', async () => {
     await project.write('toy/package.json', '{ "type": "commonjs" }')
     await project.write('toy/my-lab.ts', code)

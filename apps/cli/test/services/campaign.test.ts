@@ -92,7 +92,7 @@ describe.skipIf(!hasServer('redis') || !hasServer('postgres'))('over Redis', () 
 
   afterAll(() => Promise.all([redis.stop(), postgres.stop()]))
 
-  const runs = process.env['LOCKSTEP_LONG'] === undefined ? 4000 : 100_000
+  const runs = process.env['LOCKSTEP_LONG'] === '1' ? 100_000 : 4000
   test(`four workers, ${runs} runs, kill -9 of three: every seed ran, and each failure is reported once`, {
     timeout: 600_000,
   }, async () => {

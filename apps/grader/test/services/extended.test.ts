@@ -1,68 +1,16 @@
-import { describe, expect, test } from 'vitest'
-import { Program } from '../../src/answer/program.ts'
-import type { ExtendedRuns } from '../../src/grading/extended-search.ts'
-import { grade } from '../../src/grading/grade.ts'
-import type { Budget } from '../../src/grading/report.ts'
-import { readGraderMessage } from '../../src/grading/report-schema.ts'
-import { answers } from '../answers.ts'
-import { challengeOf } from '../graded.ts'
-import { type Answer, edited } from './edited.ts'
-import { carelessKeys, leased, rareFailures, segments } from './rare-failures.ts'
-import { unusualStructures } from './unusual-structures.ts'
+import { expect, test } from 'vitest'
+import { edited } from './edited.ts'
+import { rightAnswersPass, searched, timeout, wrongAnswersFail } from './extended-cases.ts'
+import { carelessKeys, leased, rareFailures, slowGossip } from './rare-failures.ts'
 
-const isLong = process.env['LOCKSTEP_LONG'] === '1'
-const timeout = 600_000
+/** Those that are found soonest. `long/extended.test.ts` has all answers. */
+const sample = /client \+ seq|commas|start of a name|empty row|16 bits/
 
-/** Grades by one stored scenario without its faults, and then by the extended search. */
-function searched([id, , code]: Answer, seed: number, budget: Budget, onProgress?) {
-  const challenge = challengeOf(id)
-  const runsOf = (program: Program) => {
-    const { trials, strategies }: ExtendedRuns = challenge.runsOf(program)
-    return {
-      trials: trials.slice(0, 1).map(({ scenario }) => ({ scenario: { ...scenario, faults: [] } })),
-      seeded: [],
-      seeds: 0,
-      strategies,
-    }
-  }
-  return grade({ ...challenge, runsOf }, new Program(code), seed, onProgress, budget)
-}
-
-describe.for(isLong ? [1, 2, 3] : [1])('from seed %i', (seed) => {
-  const wrong = [...carelessKeys, ...rareFailures].filter(
-    ([, mistake]) =>
-      isLong || /client \+ seq|commas|start of a name|empty row|16 bits/.test(mistake),
-  )
-
-  test.for(wrong)('%s is unsafe if it %s', { timeout }, async (answer) => {
-    const report = await searched(answer, seed, { stepsMax: 1_000_000 })
-    expect([report.result, report.tried.extended !== undefined]).toEqual(['unsafe', true])
-    const sent = JSON.stringify({ report })
-    expect(readGraderMessage(sent)).toMatchObject(JSON.parse(sent))
-  })
-})
-
-const slowGossip = edited('reliable-broadcast', 'gossips every two seconds', '300', '2000')
-const right: readonly Answer[] = [
-  ...answers.flatMap(({ id, unusual }): Answer[] => [
-    [id, 'is the solution', challengeOf(id).solution],
-    [id, 'is unusual', unusual],
-  ]),
-  ...unusualStructures,
-  leased('request'),
-  segments('while'),
-]
-
-test.for([slowGossip, ...(isLong ? right : [])])(
-  '%s passes if it %s',
-  { timeout },
-  async (answer) => {
-    const { result, verdict, note } = await searched(answer, 1, {
-      stepsMax: isLong ? 100_000 : 2_000,
-    })
-    expect({ result, verdict, note }).toEqual({ result: 'passed' })
-  },
+wrongAnswersFail(
+  [...carelessKeys, ...rareFailures].filter(([, mistake]) => sample.test(mistake)),
+  1,
 )
+rightAnswersPass([slowGossip], 2_000)
 
 test('a seed and the steps repeat a timed search, which counts only faults of the task', async () => {
   const { tried } = await searched(leased('request'), 5, { timeMs: 150 })

@@ -6,8 +6,7 @@ import { challengeOf, gradedIn } from '../graded.ts'
 import { mutantsOf } from './mutants.ts'
 import { safeMutants } from './safe-mutants.ts'
 
-const isLong = process.env['LOCKSTEP_LONG'] === '1'
-const seeds = isLong ? 1_000 : 3
+const seeds = process.env['LOCKSTEP_LONG'] === '1' ? 1_000 : 3
 
 /** Whether the table or a scenario fails the code. Neither depends on a seed. */
 async function isCaught(challenge: Challenge, code: string, generates: boolean): Promise<boolean> {
@@ -37,8 +36,8 @@ test.for(answers)(
     const safe = (safeMutants[id] ?? []).flatMap(([, ...names]) => names)
     const survivors = []
     for (const mutant of mutants) {
-      // All generated scenarios take seconds, so only a long run tries them on the safe mutants.
-      const generates = isLong || !safe.includes(mutant.name)
+      // All generated scenarios take seconds, so only `long/mutation.test.ts` tries them on the safe mutants.
+      const generates = !safe.includes(mutant.name)
       if (!(await isCaught(challenge, mutant.code, generates))) survivors.push(mutant)
     }
     expect(survivors.map(({ name }) => name).toSorted()).toEqual(safe.toSorted())

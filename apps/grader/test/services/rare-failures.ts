@@ -122,3 +122,5 @@ for (const next of waiting.concat(waiting)) {
   if (!isNext(next)) continue`,
   ),
 ]
+
+export const slowGossip = edited('reliable-broadcast', 'gossips every two seconds', '300', '2000')

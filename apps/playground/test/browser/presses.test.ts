@@ -2,8 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findChromium, Playground } from './browser.ts'
 import { MonkeyTester } from './monkey-tester.ts'
 
-const isLong = process.env['LOCKSTEP_LONG'] === '1'
-const presses = isLong ? 150 : 50
+const presses = process.env['LOCKSTEP_LONG'] === '1' ? 150 : 25
 /** A generous timeout, for busy machines. */
 const timeout = 600_000
 const seed = Number(process.env['LOCKSTEP_SEED'] ?? 1)
@@ -17,13 +16,13 @@ describe.skipIf(!findChromium())('whatever a person presses', () => {
 
   afterAll(() => playground.end())
 
-  test.for(isLong ? [1440, 1280, 1024, 768] : [1280, 768])(
+  test.for([1440, 1280, 1024, 768])(
     'the page has no error at a width of %d',
     { timeout },
     async (width) => {
       const { page, errors } = await playground.open('?view=lab&experiment=raft-election', width)
       await page.locator('[data-node="n1"]').waitFor()
-      const presser = new MonkeyTester(page, seed)
+      const presser = new MonkeyTester(page, seed + width)
       while (presser.done.length < presses && errors.length === 0) await presser.press()
       expect(errors, `LOCKSTEP_SEED=${seed}, after:\n${presser.done.join('\n')}`).toEqual([])
       await page.getByRole('banner').waitFor()

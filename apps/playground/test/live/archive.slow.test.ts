@@ -102,8 +102,7 @@ describe('the file of a live run', () => {
   )
 
   test.for(labs)('keeps all that the pictures of $name draw', async (lab) => {
-    const lessons = process.env['LOCKSTEP_LONG'] ? lab.experiments : lab.experiments.slice(-2)
-    for (const { scenario } of lessons) {
+    for (const { scenario } of lab.experiments) {
       const [page, archive] = [new Page(), newArchive(lab)]
       await page.run({ type: 'open', scenario })
       for (const one of page.messages) {

@@ -1,12 +1,11 @@
 import { exec, execFile } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { promisify } from 'node:util'
 import type { SourceExcerpt } from '@lockstep/patterns/lab'
 import { readRecording } from '../../src/traced/stored-recordings.ts'
-import { isAvailable } from '@lockstep/servers'
 import { afterAll, describe, expect, test } from 'vitest'
 import { experiments } from '../../tools/explanations/experiments.ts'
 import { artifactsOf } from '../../tools/recorder/commands.ts'
@@ -15,17 +14,13 @@ import { excerptsOf } from '../../tools/recorder/excerpts.ts'
 import { canRecord, compileRecorder } from '../../tools/recorder/jvm.ts'
 import { type Lesson, lessonOf, parseLesson } from '../../tools/recorder/listing.ts'
 import { record } from '../../tools/recorder/recording.ts'
+import { expectStoredRecordings, hasJava } from './java.ts'
 
 const root = join(import.meta.dirname, '..', '..', '..', '..')
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-listings-'))
 afterAll(() => rm(folder, { recursive: true, force: true }))
 symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'))
 
-const hasJava = isAvailable(
-  'spring',
-  ['/usr/bin/javac', ...jars].every((path) => existsSync(path)),
-  'CONTRIBUTING.md names the Debian packages of the listings.',
-)
 const timeout = 1_200_000
 const lessons = experiments.map(({ id }) => lessonOf(id))
 
@@ -95,10 +90,7 @@ describe.skipIf(!hasJava)('the Java listings', () => {
   })
 
   test('give the stored recordings when they are recorded again', { timeout }, async () => {
-    const chosen = process.env['LOCKSTEP_LONG'] === '1' ? recordable : oneForEachDemand(recordable)
-    const recordings = await record(chosen)
-    for (const [i, { id }] of chosen.entries())
-      expect.soft(recordings[i], id).toEqual(await readRecording(id))
+    await expectStoredRecordings(oneForEachDemand(recordable))
   })
 
   test('print the same without the recorder, with each kind of command and with threads', {

@@ -127,7 +127,7 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
     await fc.assert(
       property,
       process.env['LOCKSTEP_LONG'] === '1'
-        ? { numRuns: 1_000 }
+        ? { numRuns: 1_000, examples }
         : { numRuns: 60, seed: 1, examples },
     )
   })

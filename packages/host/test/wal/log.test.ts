@@ -9,7 +9,7 @@ import { segmentHeaderBytes } from '../../src/wal/segment.ts'
 import { CrashFiles, turn } from './crash-files.ts'
 import { checkSteps, steps } from './log-model.ts'
 
-const numRuns = process.env['LOCKSTEP_LONG'] === undefined ? 150 : 5_000
+const numRuns = process.env['LOCKSTEP_LONG'] === '1' ? 5_000 : 150
 
 describe('a log that loses power at a random moment', () => {
   propertyTest.prop([steps, fc.nat()], { numRuns })(

@@ -4,7 +4,7 @@ import { snowflakeFlaws } from '../../src/snowflake/flaws.ts'
 import { sound } from '../../src/snowflake/rules.ts'
 import { anyPlan, type Outcome, run } from './workers.ts'
 
-const runs = process.env['LOCKSTEP_LONG'] === undefined ? 1_000 : 20_000
+const runs = process.env['LOCKSTEP_LONG'] === '1' ? 20_000 : 1_000
 
 /** The judges that found a violation in an outcome. */
 function broken(outcome: Outcome): string[] {

@@ -66,8 +66,7 @@ describe.each([
     expect(rows.map(({ design, is }) => ({ design, is }))).toEqual(
       rows.map(({ design }) => ({ design, is: isSafe(design as Design) ? 'safe' : 'unsafe' })),
     )
-    const unsafe = rows.filter(({ is }) => is === 'unsafe')
-    for (const { design } of unsafe.filter((_, i) => isLong || i % 3 === 0)) {
+    for (const { design } of rows.filter(({ is }) => is === 'unsafe')) {
       const { violation } = await swarmOf(design, 100)
       expect({ design, is: violation?.verdict.is }).toEqual({ design, is: 'violated' })
     }

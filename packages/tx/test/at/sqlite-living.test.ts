@@ -21,7 +21,7 @@ const database: LivingDatabase = {
   disable: (tables) => sqliteAtResource(client).disable(tables),
 }
 
-undecidedChangesHold(database)
+undecidedChangesHold(database, 'all')
 migrationsHold(database)
 connectionStateHolds(database)
 

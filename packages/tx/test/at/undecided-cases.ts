@@ -110,8 +110,11 @@ function fixtureOf(database: LivingDatabase) {
   }
 }
 
-/** No write or locking read trusts an undecided change, and none waits for the rows of others. */
-export function undecidedChangesHold(database: LivingDatabase): void {
+/**
+ * No write or locking read trusts an undecided change, and none waits for the rows of others. A server takes minutes
+ * for all pairs of a change and a statement.
+ */
+export function undecidedChangesHold(database: LivingDatabase, tried: 'all' | 'sample'): void {
   describe('beside an undecided change', () => {
     const { plain, reset, commit, contents, hold } = fixtureOf(database)
     const statements = statementsOf(database, 1)
@@ -121,7 +124,6 @@ export function undecidedChangesHold(database: LivingDatabase): void {
       const pairs = changesOf(1).flatMap((change) =>
         statements.map((sql): [readonly string[], string] => [change, sql]),
       )
-      const isLong = process.env['LOCKSTEP_LONG'] === '1'
       const acts = fc.asyncProperty(
         fc.constantFrom(...changesOf(1)),
         fc.constantFrom(...statements),
@@ -130,7 +132,7 @@ export function undecidedChangesHold(database: LivingDatabase): void {
           const untouched = await contents()
           const expected = [await plain(sql).catch(failureOf), await contents()]
           // The other modes take a second to refuse.
-          for (const mode of isLong || database.dialect === 'sqlite' ? ['at', 'local'] : ['at']) {
+          for (const mode of tried === 'all' ? ['at', 'local'] : ['at']) {
             await reset()
             const holder = await hold(change)
             const outcome = await commit(mode, sql).catch(failureOf)
@@ -141,7 +143,7 @@ export function undecidedChangesHold(database: LivingDatabase): void {
           }
         },
       )
-      const examples = isLong || database.dialect === 'sqlite' ? pairs : []
+      const examples = tried === 'all' ? pairs : []
       await fc.assert(acts, { examples, numRuns: examples.length || 30 })
     }, 600_000)
 

@@ -1,21 +1,16 @@
 /** AT beside other transactions, other tables and migrations. */
-import { sqlDriver } from '@lockstep/drivers'
 import { hasServer } from '@lockstep/servers'
 import type { Pool as MysqlPool } from 'mysql2/promise'
 import type { Pool } from 'pg'
 import { beforeAll, describe, expect, test } from 'vitest'
-import {
-  mysqlAtResource,
-  MysqlResource,
-  PostgresAtResource,
-  PostgresResource,
-} from '../../src/index.ts'
+import { mysqlAtResource, MysqlResource, PostgresResource } from '../../src/index.ts'
 import { connectionStateHolds } from '../at/connection-state-cases.ts'
 import { type LivingDatabase, undecided } from '../at/living-database.ts'
 import { migrationsHold } from '../at/migration-cases.ts'
 import { undecidedChangesHold } from '../at/undecided-cases.ts'
 import { everydayStatementsHold } from '../at/everyday-statement-cases.ts'
 import { counted } from './bank.ts'
+import { livingMysql, livingPostgres } from './living-servers.ts'
 import { sharedServer } from './shared-servers.ts'
 
 type Observe = Parameters<typeof counted>[1]
@@ -25,7 +20,7 @@ function livingDatabaseHolds(
   database: LivingDatabase,
   observed: (observe: Observe) => Parameters<typeof undecided>[0],
 ): void {
-  undecidedChangesHold(database)
+  undecidedChangesHold(database, 'sample')
   everydayStatementsHold(database)
   migrationsHold(database)
   connectionStateHolds(database)
@@ -78,15 +73,7 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
     await pool.query('alter database living character set utf8mb4')
   })
   livingDatabaseHolds(
-    {
-      dialect: 'mysql',
-      plain: () => pool,
-      driver: () => sqlDriver(pool),
-      at: (lockWaitMs) => mysqlAtResource(pool, { lockWaitMs }),
-      xa: () => new MysqlResource(pool),
-      enable: (tables) => mysqlAtResource(pool).enable(tables),
-      disable: (tables) => mysqlAtResource(pool).disable(tables),
-    },
+    livingMysql(() => pool),
     (observe) => mysqlAtResource(counted(pool, observe), { lockWaitMs: 60_000 }),
   )
 
@@ -154,15 +141,7 @@ describe.skipIf(!hasServer('postgres'))('in PostgreSQL', () => {
   let pool: Pool
   beforeAll(async () => void (pool = await create('living')))
   livingDatabaseHolds(
-    {
-      dialect: 'postgres',
-      plain: () => pool,
-      driver: () => sqlDriver(pool),
-      at: (lockWaitMs) => new PostgresAtResource(pool, { lockWaitMs }),
-      xa: () => new PostgresResource(pool),
-      enable: (tables) => PostgresAtResource.enable(pool, tables),
-      disable: (tables) => PostgresAtResource.disable(pool, tables),
-    },
+    livingPostgres(() => pool),
     (observe) => new PostgresResource(counted(pool, observe)),
   )
 })

@@ -1,0 +1,3 @@
+import { generationCases } from '../generation-cases.ts'
+
+generationCases('rest')

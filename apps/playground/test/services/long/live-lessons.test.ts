@@ -1,0 +1,3 @@
+import { liveLessonCases, rest } from '../live-lesson-cases.ts'
+
+liveLessonCases(rest)

@@ -1,0 +1,5 @@
+import long from './long.ts'
+import { onMysql } from './on-mysql.ts'
+
+/** `npm run test:long-mysql`. */
+export default onMysql(long)
