@@ -1,4 +1,4 @@
-import { expect } from 'vitest'
+import { beforeEach, expect } from 'vitest'
 
 // `toMatchObject` takes a regular expression for an object without fields, which matches every text.
 expect.addEqualityTesters([
@@ -7,3 +7,7 @@ expect.addEqualityTesters([
       ? typeof actual === 'string' && actual.search(expected) >= 0
       : undefined,
 ])
+
+beforeEach(({ task }) => {
+  if (task.retry) throw new Error('A test that fails by chance is a bug, so no test may retry.')
+})

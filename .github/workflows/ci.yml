@@ -14,8 +14,11 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-latest
-    # Twice the time that `.ci/run` takes on two cores.
-    timeout-minutes: 80
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
+    timeout-minutes: 45
     # Debian 12 with Node 20. With --init, the child processes of killed nodes are reaped.
     container:
       image: node:20-bookworm
@@ -27,7 +30,7 @@ jobs:
       # `.ci/run` installs MySQL with it.
       - uses: mamba-org/setup-micromamba@v2
         with: { init-shell: none }
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.shard }}/4
 
   # These have no bundled Node, and none of the servers.
   laptops:

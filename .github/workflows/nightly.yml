@@ -44,17 +44,36 @@ jobs:
           name: campaign-${{ matrix.lab }}
           path: results
 
-  long:
+  full:
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
+        # Once as for a release, and once with far more seeds.
+        long: [0, 1]
+    container:
+      image: node:20-bookworm
+      options: --init --shm-size=1g
+    env:
+      LOCKSTEP_LONG: ${{ matrix.long }}
+      LOCKSTEP_MYBATIS: /tmp/mybatis/mybatis-3.5.19.jar
+    steps:
+      # The last release's tests come from the history.
+      - uses: actions/checkout@v4
+        with: { fetch-depth: 0 }
+      - run: git config --global --add safe.directory '*'
+      - run: npm install --global "$(node -p "require('./package.json').packageManager")"
+      - uses: mamba-org/setup-micromamba@v2
+        with: { init-shell: none }
+      - run: apt-get update && apt-get install --yes --no-install-recommends maven
+      - run: mvn --batch-mode dependency:copy -Dartifact=org.mybatis:mybatis:3.5.19 -DoutputDirectory=/tmp/mybatis
+      - run: .ci/full ${{ matrix.shard }}/4
+
+  release:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with: { node-version: 24, cache: npm }
-      - run: npm ci
       - run: npm run release -- --dry-run
-      - run: npm run test:long
-      - run: sudo apt-get update && sudo apt-get install --yes redis-server postgresql mariadb-server zookeeper etcd-server etcd-client nginx
-      - run: npm run test:services -- services/long services/campaign services/designs services/live-lessons postgres-foreign-keys
-        env:
-          LOCKSTEP_LONG: 1
-          LOCKSTEP_REQUIRE: redis,postgres,nginx

@@ -1,0 +1,60 @@
+# Installs what the tests need on a clean Debian 12 with Node 20, and builds. `run` and `full` source this after `steps.sh`.
+
+# What a test needs and does not find on the machine fails instead of being skipped.
+export LOCKSTEP_REQUIRE=chromium,postgres,pgbouncer,mariadb,redis,zookeeper,etcd,etcdctl,setpriv
+LOCKSTEP_REQUIRE+=,kazoo,curator,spring,java,python
+LOCKSTEP_REQUIRE+=,firefox,webkit,nginx,openssl
+# The same engine as Chromium's, without the cost of a window for each page.
+export LOCKSTEP_CHROMIUM=/usr/bin/chromium-headless-shell
+
+# Debian has no MySQL. Only the steps for MySQL may see this variable, because it replaces MariaDB.
+mysql_bin=${LOCKSTEP_MYSQL_BIN:-$scratch/conda/bin}
+conda=()
+[ -n "${LOCKSTEP_MYSQL_BIN:-}" ] || conda+=(mysql-server=8.4)
+unset LOCKSTEP_MYSQL_BIN
+
+debian=(chromium-headless-shell fonts-dejavu-core)
+debian+=(firefox-esr webkit2gtk-driver xvfb)
+debian+=(postgresql pgbouncer mariadb-server redis-server zookeeper etcd-server etcd-client)
+# The manual's proxy, and its certificate.
+debian+=(nginx openssl)
+# ZooKeeper's own clients.
+debian+=(libcurator-recipes-java openjdk-17-jdk-headless python3-kazoo python3-pytest python3-mock python3-objgraph)
+# The JDBC driver of the example of `lockstep race`.
+debian+=(libmariadb-java)
+# What the Java listings of the lessons import.
+debian+=(libspring-{aop,context,expression,jdbc,transaction,web-servlet,test}-java libcglib-java libaspectj-java)
+debian+=(libh2-java libservlet-api-java libgeronimo-annotation-1.3-spec-java)
+
+install_debian() {
+  dpkg -s "${debian[@]}" >/dev/null 2>&1 && return
+  # The tests start their own servers, so none is started when it is installed.
+  local policy=/usr/sbin/policy-rc.d
+  [ -e "$policy" ] || install -m 755 /dev/stdin "$policy" <<<$'#!/bin/sh\nexit 101'
+  apt-get update -q &&
+    DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "${debian[@]}"
+}
+
+install_conda() {
+  ((${#conda[@]} == 0)) || micromamba create -q -y -p "$scratch/conda" --override-channels -c conda-forge "${conda[@]}"
+}
+
+# The programs are installed in the background, until `await_programs`.
+install_and_build() {
+  if ((${#conda[@]} > 0)) && ! command -v micromamba >/dev/null; then
+    echo "The tests need ${conda[*]} from conda-forge. Put micromamba on the PATH (see 'Micromamba Installation'" >&2
+    echo "in Mamba's manual). For MySQL, you can instead set LOCKSTEP_MYSQL_BIN to the folder of your mysqld." >&2
+    exit 1
+  fi
+  begin debian install_debian
+  begin conda install_conda
+  step npm ci --no-audit --no-fund
+  begin extras npm run extras
+  step npm run build
+  step await extras
+}
+
+await_programs() {
+  step await debian
+  step await conda
+}

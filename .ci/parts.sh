@@ -1,0 +1,32 @@
+# The parts of `full`, of which `run` is the first. Each takes a shard, and leaves to the first one what cannot be split.
+
+part_run() {
+  if [[ $1 == 1/* ]]; then
+    step npm run typecheck
+    step npm run lint
+    step npm run knip
+  fi
+  await_programs
+  tally npm test -- --shard="$1"
+  tally npm run test:slow -- --shard="$1"
+  tally npm run test:services -- --shard="$1"
+  LOCKSTEP_MYSQL_BIN=$mysql_bin tally npm run test:mysql -- --shard="$1"
+  tally npm run test:browser -- --shard="$1"
+}
+
+part_long() {
+  tally npm run test:long -- --shard="$1"
+}
+
+part_long-mysql() {
+  LOCKSTEP_MYSQL_BIN=$mysql_bin tally npm run test:long-mysql -- --shard="$1"
+}
+
+# More seeds would tell nothing more about either of these.
+part_last-release() {
+  tally env -u LOCKSTEP_LONG npm run test:last-release -- --shard="$1"
+}
+
+part_workspaces() {
+  [[ $1 != 1/* ]] || tally env -u LOCKSTEP_LONG npm run test:workspaces -- --force --continue --log-prefix=none
+}

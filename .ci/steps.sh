@@ -1,0 +1,57 @@
+# Timed steps, shards and the closing lines of `run` and `full`, which source this.
+export CI=true
+
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+touch "$scratch/missing"
+passed=0 failed=0 skipped=0
+declare -A background
+
+# Whether a text is a shard, such as 2/4.
+is_shard() {
+  [[ $1 =~ ^([1-9][0-9]?)/([1-9][0-9]?)$ ]] && ((BASH_REMATCH[1] <= BASH_REMATCH[2]))
+}
+
+# Runs a command, and prints its time.
+step() {
+  local began=$SECONDS code=0 outcome=''
+  printf '\n== %s\n' "$*"
+  "$@" || { code=$? outcome='  FAILED'; }
+  printf '%5d s  %s%s\n' $((SECONDS - began)) "$*" "$outcome" | tee -a "$scratch/times"
+  return "$code"
+}
+
+# `begin NAME COMMAND…` starts a command in the background, and `await NAME` shows its output if it has failed.
+begin() {
+  "${@:2}" >"$scratch/$1.log" 2>&1 &
+  background[$1]=$!
+}
+
+await() {
+  local job=${background[$1]}
+  background[$1]=''
+  [ -z "$job" ] || wait "$job" || { cat "$scratch/$1.log" && false; }
+}
+
+# Runs a test command and adds up its closing lines. The later steps still run after a failure.
+tally() {
+  local code=0 counts
+  step "$@" 2>&1 | tee "$scratch/output" || code=$?
+  read -ra counts < <(awk '/^[0-9]+ passed, [0-9]+ failed, [0-9]+ skipped$/ { p += $1; f += $3; s += $5 }
+    END { print p + 0, f + 0, s + 0 }' "$scratch/output")
+  # A command that crashes, or runs no test, has failed although no test has.
+  if ((counts[1] == 0 && (code != 0 || counts[0] == 0))); then counts[1]=1; fi
+  passed=$((passed + counts[0])) failed=$((failed + counts[1])) skipped=$((skipped + counts[2]))
+  sed -n 's/^Skipped, because \(.* is missing\)\..*/\1/p' "$scratch/output" >>"$scratch/missing"
+}
+
+# Prints the closing lines. Each missing program that LOCKSTEP_REQUIRE leaves out excuses one skipped test.
+conclude() {
+  printf '\n== Times\n%s\n%5d s  in all\n\n' "$(cat "$scratch/times")" "$SECONDS"
+  sort -u -o "$scratch/missing" "$scratch/missing"
+  sed 's/.*/Not tested: &./' "$scratch/missing"
+  local unexcused=$((skipped - $(wc -l <"$scratch/missing")))
+  ((unexcused <= 0)) || echo "Failed: no missing program explains $unexcused of the skipped tests."
+  echo "$passed passed, $failed failed, $skipped skipped"
+  ((passed > 0 && failed == 0 && unexcused <= 0))
+}

@@ -1,0 +1,58 @@
+/** The scripts in `.ci` cannot pass without having tested, and every test file belongs to one of their steps. */
+import { spawnSync } from 'node:child_process'
+import { globSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { expect, test } from 'vitest'
+import { repository } from '../config/base.ts'
+import browser from '../config/browser.ts'
+import fast from '../config/fast.ts'
+import long from '../config/long.ts'
+import services from '../config/services.ts'
+
+const bash = (script: string) =>
+  spawnSync('bash', ['-euo', 'pipefail', '-c', script], { cwd: repository, encoding: 'utf8' })
+
+const closing = (passed: number, failed: number, skipped: number) =>
+  `${passed} passed, ${failed} failed, ${skipped} skipped`
+const missing = 'echo Skipped, because mybatis is missing. Set it.'
+
+test.for([
+  ['passes', `echo ${closing(3, 0, 0)}`, 0, closing(5, 0, 0)],
+  ['fails', `echo ${closing(3, 2, 0)}; exit 1`, 1, closing(5, 2, 0)],
+  ['crashes after its tests', `echo ${closing(3, 0, 0)}; exit 1`, 1, closing(5, 1, 0)],
+  ['runs no test', 'true', 1, closing(2, 1, 0)],
+  ['skips a test without a reason', `echo ${closing(3, 0, 1)}`, 1, closing(5, 0, 1)],
+  [
+    'lacks a program',
+    `${missing}; echo ${closing(3, 0, 1)}`,
+    0,
+    `Not tested: mybatis is missing.\n${closing(5, 0, 1)}`,
+  ],
+  ['skips more than that explains', `${missing}; echo ${closing(3, 0, 2)}`, 1, closing(5, 0, 2)],
+] as const)('a gate whose first step %s', ([, command, code, end]) => {
+  const { status, stdout } = bash(
+    `source .ci/steps.sh; tally sh -c '${command}'; tally echo ${closing(2, 0, 0)}; conclude`,
+  )
+  expect([status, stdout.trim().slice(-end.length)]).toEqual([code, end])
+})
+
+test.for(['run 0/4', 'run 5/4', 'run 1', 'run 1/2 2/2', 'full lng', 'full --help', 'full 1/2 2/2'])(
+  '.ci/%s prints the usage',
+  (line) => {
+    expect(bash(`.ci/${line}`)).toMatchObject({ status: 2, stdout: '', stderr: /^usage: / })
+  },
+)
+
+test('every test file is in exactly one configuration', () => {
+  const configured = [fast, services, long, browser].flatMap(
+    ({ test: { root = '.', include, exclude } }) => {
+      const cwd = resolve(repository, root)
+      return globSync(include, { cwd, exclude }).map((file) => join(cwd, file))
+    },
+  )
+  const all = globSync('{apps,packages,test,pack,extras}/**/*.{test,spec}.{ts,tsx,js}', {
+    cwd: repository,
+    exclude: ['**/node_modules', '**/dist'],
+  })
+  expect(configured.toSorted()).toEqual(all.map((file) => join(repository, file)).toSorted())
+})
