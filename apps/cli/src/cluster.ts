@@ -170,9 +170,7 @@ function gatewayPortOf(
 
 function printAddresses(cluster: Cluster): void {
   for (const { id, metrics } of cluster.status()) printLine(`${id} has its metrics at ${metrics}`)
-  printLine(
-    `Each node writes what happens to it into its folder's node.log; 'log n1' shows the end of it.`,
-  )
+  printLine(`Each node logs to node.log in its folder; 'log n1' shows the end of it.`)
   const { gateway } = cluster
   if (gateway === undefined) return
   printLine(`${gateway.protocol} clients connect to ${gateway.endpoints}`)

@@ -31,7 +31,7 @@ interface Command {
 /** The commands of every cluster. `A` and `B` stand for names of nodes. */
 const commands: Readonly<Record<string, Command>> = {
   status: { usage: 'status', text: 'shows the status of the nodes', arity: [0, 0] },
-  kill: { usage: 'kill A', text: 'ends the process at once (SIGKILL)', arity: [1, 1] },
+  kill: { usage: 'kill A', text: 'kills the process (SIGKILL)', arity: [1, 1] },
   stop: { usage: 'stop A', text: 'shuts the node down gracefully', arity: [1, 1] },
   restart: {
     usage: 'restart A [wipe]',
@@ -42,7 +42,7 @@ const commands: Readonly<Record<string, Command>> = {
   resume: { usage: 'resume A', text: 'resumes it (SIGCONT)', arity: [1, 1] },
   cut: { usage: 'cut A B', text: 'cuts the link between two nodes', arity: [2, 2] },
   mend: { usage: 'mend A B', text: 'heals the link', arity: [2, 2] },
-  isolate: { usage: 'isolate A', text: 'cuts a node from all others', arity: [1, 1] },
+  isolate: { usage: 'isolate A', text: 'isolates a node from all others', arity: [1, 1] },
   log: { usage: 'log A', text: 'shows the last lines of its log', arity: [1, 1] },
   heal: { usage: 'heal', text: 'heals all faults', arity: [0, 0] },
   help: { usage: 'help', text: 'shows this list', arity: [0, 0] },

@@ -21,9 +21,9 @@ import { exit, flagOf, UsageError } from './terminal/usage.ts'
 const boundFlags = {
   nodes: 'how many nodes',
   terms: 'the highest term of Raft',
-  changes: 'the most membership changes of a run',
-  crashes: 'the most crashes of a run',
-  lostDisks: 'the most lost disks of a run',
+  changes: 'the maximum number of membership changes in a run',
+  crashes: 'the maximum number of crashes in a run',
+  lostDisks: 'the maximum number of lost disks in a run',
 } as const
 
 interface ExploreFlags extends Partial<Record<keyof typeof boundFlags, number>> {
@@ -57,15 +57,15 @@ export function addExplore(program: Command): void {
       repeated,
     )
   for (const [name, text] of Object.entries(boundFlags)) {
-    command.option(`${flagOf(name)} <number>`, `${text}; by default the lab says`, count)
+    command.option(`${flagOf(name)} <number>`, `${text}; the default depends on the lab`, count)
   }
   command
     .option('--bound <name=number>', 'any other bound; may be given more than once', bound)
     .addOption(setOption())
-    .option('--depth <number>', 'the most rounds of a run', integerBetween(1, 10_000))
+    .option('--depth <number>', 'the maximum number of rounds in a run', integerBetween(1, 10_000))
     .option(
       '--seconds <number>',
-      'the limit of time; by default the swarm takes 60, and the exhaustive searches up to 180 more',
+      'the time limit; by default the swarm takes 60, and the exhaustive searches up to 180 more',
       integerBetween(1, 1_000_000),
     )
     .option(
@@ -78,7 +78,7 @@ export function addExplore(program: Command): void {
       "the swarm's first seed; 1 by default",
       integerBetween(0, 2 ** 32 - 1),
     )
-    .option('--memory <MiB>', 'the limit of memory', integerBetween(64, 1_000_000), 2048)
+    .option('--memory <MiB>', 'the memory limit', integerBetween(64, 1_000_000), 2048)
     .option('--out <file>', 'where to write a counterexample')
     .option('--json', 'print one JSON document')
     .addHelpText('after', '\nExample:\n  lockstep explore raft --flaw vote-twice')

@@ -24,7 +24,7 @@ import { table } from './terminal/output.ts'
 /** What the percentiles of a run or a variation describe. */
 export function figuresNote(timedAnswer: string | undefined): string {
   const timed = timedAnswer === undefined ? 'answered operations' : `answer '${timedAnswer}'`
-  return `Percentiles are of the ${timed}. Simulated time has network and disks in it, but no CPU.`
+  return `Percentiles are of the ${timed}. Simulated time includes the network and disks, but no CPU.`
 }
 
 /** A listed fault that was skipped or refused. */
@@ -65,7 +65,7 @@ export function figureLines(lab: Lab, figures: Figures): string[] {
     ...(operations.length === 0 ? [] : table([head, ...operations])),
     ...(figures.lateAnswers === 0
       ? []
-      : [`answers after the load, which are in no rate: ${figures.lateAnswers}`]),
+      : [`answers after the load, not counted in the throughput: ${figures.lateAnswers}`]),
     ...answerLines(figures),
     ...splitLines(figures),
     ...(pool === undefined

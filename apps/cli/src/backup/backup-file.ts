@@ -160,7 +160,7 @@ class Line {
     try {
       this.data = Object(JSON.parse(text)) as Record<string, unknown>
     } catch {
-      throw new BackupError(`${path} is not a whole backup: line ${number} is not JSON.`)
+      throw new BackupError(`${path} is not a complete backup: line ${number} is not JSON.`)
     }
   }
 

@@ -69,7 +69,7 @@ export function addSnapshotCommands<
   const snapshot = parent
     .command('snapshot')
     .description('Backs up a running cluster, and restores a backup as a new cluster.')
-  const saves = 'Saves the whole state of one moment. Other clients are not blocked.'
+  const saves = 'Saves a consistent snapshot of the whole state. Other clients are not blocked.'
   backups
     .clusterCommand(snapshot, 'save <file>', saves, 'snapshot save monday.backup')
     .action((file: string, options: Options) => withFileErrors(save(backups, file, options)))
@@ -123,7 +123,7 @@ async function show<Options, Backup extends Summary>(
   const backup = await backups.read(resolve(file))
   if (json === true) return printJson(backup)
   const { cluster, savedAt, bytes, version, sha256 } = backup
-  printLine(`${file} is a whole backup of the cluster '${cluster}', made at ${savedAt}.`)
+  printLine(`${file} is a complete backup of the cluster '${cluster}', made at ${savedAt}.`)
   printLine(`${backups.describeContent(backup)} at ${backups.describePosition(backup)}`)
   printLine(`${counted(bytes, 'byte')} in format ${version}, SHA-256 ${sha256}`)
 }

@@ -71,7 +71,7 @@ export function addChallenge(program: Command): void {
     )
     .option(
       '--steps <number>',
-      'the most steps of the extended search; with --seed, it repeats a search exactly',
+      'the step limit of the extended search; with --seed, it repeats a search exactly',
       integerBetween(0, Number.MAX_SAFE_INTEGER),
     )
     .addOption(

@@ -45,14 +45,14 @@ export function addDesigns(program: Command): void {
     .argument('<lab>', 'a lab with parts, such as shop, or a file such as ./my-lab.ts')
     .option(
       '--parts <names>',
-      "the parts to combine, such as stock,lock, or 'all', or 'design' for the named designs; by default the lab says",
+      "the parts to combine, such as stock,lock, or 'all', or 'design' for the named designs; the default depends on the lab",
     )
     .addOption(setOption((text) => text))
     .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
     .option('--seed <number>', 'the first seed', seed)
     .option(
       '--seeds <number>',
-      'the most runs of one design under one failure',
+      'the maximum number of runs of one design under one failure',
       integerBetween(1, designLimits.seeds),
       designLimits.usualSeeds,
     )

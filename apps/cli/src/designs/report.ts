@@ -45,7 +45,7 @@ export function designLines(lab: Lab, designs: DesignTable): readonly string[] {
     '',
     ...table([head, ...body]),
     '',
-    `A cell names the rule that broke within ${counted(seeds, 'seed')} from ${scenario.seed}. Runs that hold are evidence, and no proof.`,
+    `A cell names the rule that broke within ${counted(seeds, 'seed')} from ${scenario.seed}. Runs that hold are evidence, not a proof.`,
     `Latency is ${timed}without a fault. Availability counts the answers that did not wait for a fault's end, under the worst failure apart from random faults.`,
     ...(throughput === undefined
       ? []

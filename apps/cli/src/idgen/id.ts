@@ -10,7 +10,7 @@ export function addId(program: Command): void {
   const id = program
     .command('id')
     .description('Generates, serves and decodes unique ids, and checks them for duplicates.')
-    .argument('[kind]', 'what to make, or check or serve')
+    .argument('[kind]', 'the kind of id to generate, or check or serve')
     .option('--parse <id>', 'decode this id: its kind, timestamp and fields')
     .option(
       '--epoch <ms>',

@@ -50,11 +50,11 @@ export function addKinds(id: Command): void {
   kind(id, 'snowflake', 'Snowflake ids: 63 bits of time, worker and sequence.', snowflakeFormats)
     .option(
       '--worker <number>',
-      'a number that no other generator uses now',
+      'the worker id, which no other generator may use at the same time',
       integerBetween(0, 1023),
       0,
     )
-    .option('--epoch <ms>', 'when the time of the ids begins, in milliseconds of Unix time', epoch)
+    .option('--epoch <ms>', 'the epoch of the ids, in milliseconds of Unix time', epoch)
     .action((options: SnowflakeOptions) => {
       const { worker, epoch: epochMs } = options
       const layout = epochMs === undefined ? {} : { epochMs }

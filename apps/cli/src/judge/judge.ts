@@ -43,7 +43,7 @@ export function addJudge(program: Command): void {
     .description(
       'Checks a recorded history for linearizability, isolation or the rules of its model.',
     )
-    .argument('<file>', 'the history, or - for the input')
+    .argument('<file>', 'the history, or - for stdin')
     .option('--model <name>', `${modelNames.join(', ')}, or the file of your own model`)
     .addOption(
       new Option('--lab <file>', "for a live run of your own lab: that lab's file").conflicts(

@@ -147,7 +147,7 @@ async function confirm(held: Lock): Promise<void> {
     const isLost = error instanceof LockError && error.code === 'lost'
     if (isLost || !wasHeld) throw error
     printDiagnostic(
-      `lockstep: the command has ended within the time of its lock, but ${messageOf(error)}`,
+      `lockstep: the command has ended within the TTL of its lock, but ${messageOf(error)}`,
     )
   })
 }

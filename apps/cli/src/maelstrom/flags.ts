@@ -125,7 +125,7 @@ function addSettingFlags(command: Command): void {
     )
     .option(
       '--max-txn-length <number>',
-      'the most steps of a transaction (default: 4)',
+      'the maximum number of steps in a transaction (default: 4)',
       integerBetween(1, 100),
     )
     .option(

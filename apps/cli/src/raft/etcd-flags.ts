@@ -53,18 +53,18 @@ function tlsFlags(prefix: string, whom: string): readonly Option[] {
   return [
     flag(
       `--${prefix}cert-file <file>`,
-      `the certificate that it shows to ${whom}`,
+      `the certificate that it presents to ${whom}`,
       optionalPemFile,
     ),
     flag(`--${prefix}key-file <file>`, 'the private key of that certificate', optionalPemFile),
     flag(
       `--${prefix}trusted-ca-file <file>`,
-      `the authority that signs the certificates of ${whom}`,
+      `the CA that signs the certificates of ${whom}`,
       optionalPemFile,
     ),
     flag(
       `--${prefix}client-cert-auth [boolean]`,
-      `admit only ${whom} with such a certificate (an authority implies it)`,
+      `admit only ${whom} with such a certificate (a trusted CA implies it)`,
       boolean,
     ),
   ]

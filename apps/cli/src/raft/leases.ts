@@ -9,7 +9,7 @@ const leaseId = integerBetween(1, Number.MAX_SAFE_INTEGER)
 export function addLeases(kv: Command): void {
   const lease = kv
     .command('lease')
-    .description('Grants, renews and revokes leases. When a lease ends, its keys are deleted.')
+    .description('Grants, renews and revokes leases. When a lease expires, its keys are deleted.')
   const ofLease = (name: string, text: string, op: (id: number) => StoreOp): void => {
     kvCommand(lease, name, text, `lease ${name} 7`)
       .argument('<id>', 'the lease', leaseId)

@@ -60,7 +60,7 @@ async function recover(
         'If several disks are left, take the one with the highest term, and then the highest entry.',
       )
       printLine(
-        'Later writes are lost, also if they were acknowledged. Say --accept-loss to go on.',
+        'Later writes are lost, even if they were acknowledged. Pass --accept-loss to proceed.',
       )
       return
     }

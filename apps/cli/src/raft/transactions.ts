@@ -25,10 +25,7 @@ export function addTransactions(kv: Command): void {
     'Compares keys, then runs one branch atomically. Without arguments it reads the lines from stdin.',
     "txn 'if value x = 1' 'if version y > 0' 'then put x 2' 'then get y' 'else get x'",
   )
-    .option(
-      '--from-json <file>',
-      'read the transaction as JSON from a file, or from the input with -',
-    )
+    .option('--from-json <file>', 'read the transaction as JSON from a file, or from stdin with -')
     .addHelpText('after', jsonExample)
     .action(async (lines: readonly string[], options: TransactionOptions) => {
       await operate(await transactionFrom(lines, options), options)

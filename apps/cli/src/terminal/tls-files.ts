@@ -41,7 +41,7 @@ export function withTlsFiles(command: Command): Command {
   return command
     .addOption(file('cert', 'use TLS, with this certificate in PEM'))
     .addOption(file('key', 'the private key of that certificate'))
-    .addOption(file('ca', 'the authority that signs the certificates of nodes and clients'))
+    .addOption(file('ca', 'the CA that signs the certificates of nodes and clients'))
 }
 
 /** The certificates, which are read again for each connection; `undefined` if no file was named. */

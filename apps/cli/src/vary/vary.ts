@@ -43,7 +43,7 @@ export function addVary(program: Command): void {
   withScenarioFlags(program.command('vary'))
     .description('Runs a scenario with several values of one setting, and compares the figures.')
     .argument('<setting>', "a setting that 'lockstep run <target> --settings' shows")
-    .argument('[values]', 'such as 3,5,7 or 100..500:100; by default the lab says')
+    .argument('[values]', 'such as 3,5,7 or 100..500:100; the default depends on the lab')
     .option(
       '--seeds <number>',
       'how many consecutive seeds each value gets',

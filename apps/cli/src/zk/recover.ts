@@ -90,7 +90,7 @@ async function recoverDisk(
         'If several disks are left, take the one with the highest epoch, and then the highest zxid.',
       )
       printLine(
-        'Later writes are lost, also if they were acknowledged. Say --accept-loss to go on.',
+        'Later writes are lost, even if they were acknowledged. Pass --accept-loss to proceed.',
       )
       return undefined
     }

@@ -9,7 +9,7 @@ interface Restriction {
 }
 
 const clientAuth = 'demand authentication'
-const quorumAuth = 'use SASL between servers, which prove themselves by --secret-file'
+const quorumAuth = 'use SASL between servers, which authenticate by --secret-file'
 
 const restrictions: Readonly<Record<string, Restriction>> = {
   sessionRequireClientSASLAuth: { harmless: 'false', missingFeature: clientAuth },

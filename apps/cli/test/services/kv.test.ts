@@ -71,7 +71,7 @@ test('a cluster is used from another terminal', { timeout: 240_000 }, async () =
       'put a1 = one\nput a2 = two\nput a2 = three\ndel a1\n',
     )
     const backup = join(directory, 'monday.backup')
-    expect(await kv('snapshot', 'save', backup)).toMatch(/^0 .* is a whole backup of .*\n2 keys/)
+    expect(await kv('snapshot', 'save', backup)).toMatch(/^0 .* is a complete backup of .*\n2 keys/)
     expect(await kv('snapshot', 'save', backup)).toMatch(/^2 /)
     const restored = ['kv', 'snapshot', 'restore', backup, '--directory', join(directory, 'new')]
     expect((await lockstep(restored)).stdout).toMatch(/^2 keys and 0 leases are in /)

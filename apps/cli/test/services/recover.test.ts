@@ -23,7 +23,7 @@ test('a survivor founds a new cluster, and the old disks are put aside', {
     expect(await recover('../n1')).toMatchObject({ code: 2, stdout: '' })
     const asked = await recover('n1')
     expect(asked.stdout).toMatch(/^The log of n1 ends with entry \d+ of term \d+\.\n/)
-    expect(asked.stdout).toContain('Say --accept-loss to go on.')
+    expect(asked.stdout).toContain('Pass --accept-loss to proceed.')
     expect(await readdir(directory)).toEqual(['n1', 'n3'])
 
     const done = await recover('n1', '--accept-loss', '--after', String(2 ** 50))

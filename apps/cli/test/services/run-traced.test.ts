@@ -24,7 +24,7 @@ describe('a traced experiment', () => {
         client -> store.pack(10): '10 by store'
 
       Verdict  holds, as expected
-               The run did what the story says.
+               The calls match the expected trace.
       Link     http://127.0.0.1:8080/?experiment=pattern-strategy
       "
     `)
@@ -75,7 +75,7 @@ test('a run whose calls are others than the expected is violated, and says where
   expect(verdictOf({ difference })).toEqual({
     is: 'violated',
     by: 'expected calls',
-    text: "The run did not do what the story says. Step 1 should be 'a -> b.stop()', and is the end.",
+    text: "The calls differ from the expected trace. Step 1 should be 'a -> b.stop()', and is the end.",
     fact: expect.objectContaining({ say: 'traced.differs' }),
     step: 0,
   })

@@ -13,7 +13,7 @@ export const sessionZh: Sentences = {
   'cluster.not-paused': '{id} 没有暂停。',
   'cluster.no-node': '没有节点 {id}；现有 {ids}。',
   'client.not-sent': '{client} 已停机，请先重启它',
-  'client.ended': '客户端没有得到回答就结束了',
+  'client.ended': '客户端没有得到响应就结束了',
   'client.crashed': '客户端崩溃了',
   'client.up': '{id} 正在运行。请先让它崩溃。',
   'client.down': '{id} 已停机。请先重启它。',

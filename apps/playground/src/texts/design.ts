@@ -53,7 +53,7 @@ export const design = {
     caption: {
       whole: (sentences: readonly string[]) => sentences.join(' '),
       cells:
-        'A cell stands for short runs with your settings, and opens the one that decides it. Runs that hold are evidence, and no proof.',
+        'A cell stands for short runs with your settings, and opens the one that decides it. Runs that hold are evidence, not a proof.',
       latency: 'Latency is without a fault.',
       timedLatency: (answer: string) =>
         `Latency is that of the answer “${answer}”, without a fault.`,

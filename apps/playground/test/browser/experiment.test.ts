@@ -172,7 +172,7 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
       expect(new Set(ends).size).toBe(2)
     }))
 
-  test('does RedLock with five masters survive two restarts?', () =>
+  test('does Redlock with five masters survive two restarts?', () =>
     ask(async (user, page) => {
       await user.choose('System', 'Locks')
       await page.getByRole('button', { name: 'Redisson' }).waitFor()

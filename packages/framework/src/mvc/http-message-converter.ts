@@ -81,7 +81,7 @@ export function serialize(
   const writers = converters.filter((converter) => converter.canWrite(value))
   const chosen = writers[accept === undefined ? 0 : indexOfBest(accept, offersOf(writers))]
   if (chosen === undefined) {
-    throw new ResponseStatusError(406, `the answer can be ${offersOf(writers).join(' or ')}`)
+    throw new ResponseStatusError(406, `the response can be ${offersOf(writers).join(' or ')}`)
   }
   const headers = {
     'content-type': chosen.mediaType,

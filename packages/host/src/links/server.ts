@@ -185,7 +185,7 @@ export class LinkServer {
     })
     const evicted = this.#handshakes.enter(transport)
     if (evicted === undefined) return
-    const text = `too many connections have not introduced themselves, so the oldest one from ${evicted.remoteAddress} was closed`
+    const text = `too many connections have not completed the handshake, so the oldest one from ${evicted.remoteAddress} was closed`
     evicted.destroy()
     this.#options.onRefused('too-many-links', text, undefined)
   }

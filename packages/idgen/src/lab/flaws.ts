@@ -40,12 +40,12 @@ export const labFlaws: readonly LabFlaw[] = [
   ...leaseFlaws.map(({ breaks, ...flaw }) => ({ ...flaw, breaks: { lease: breaks } })),
   {
     name: 'worker-id-shared',
-    text: 'The lender does not check which worker ids are taken, so several nodes get the same one.',
+    text: 'The lease store does not check which worker ids are taken, so several nodes get the same one.',
     breaks: { lender: { mayLend: () => true } },
   },
   {
     name: 'loans-forgotten',
-    text: 'When the lender restarts, it forgets which worker ids are taken.',
+    text: 'When the lease store restarts, it forgets which worker ids are taken.',
     breaks: { lender: { untilAfterRestart: () => Number.NEGATIVE_INFINITY } },
   },
   {
@@ -55,7 +55,7 @@ export const labFlaws: readonly LabFlaw[] = [
   },
   {
     name: 'segment-before-sync',
-    text: 'The database gives a segment before its disk has saved it. After a crash it gives the same segment again.',
+    text: 'The database allocates a segment before it is on disk. After a crash it allocates the same segment again.',
     breaks: { database: { whenToAnswer: () => 'now' } },
   },
   {

@@ -12,7 +12,7 @@ export interface SegmentFlaw {
 export const segmentFlaws: readonly SegmentFlaw[] = [
   {
     name: 'one-id-too-many',
-    text: 'Gives one id after the end of a segment, which belongs to another generator.',
+    text: 'Issues one id beyond the end of a segment, which belongs to another generator.',
     breaks: { hasId: (left) => left >= 0, mustSwitch: (left) => left < 0 },
   },
   {

@@ -12,7 +12,7 @@ export interface SnowflakeFlaw {
 export const snowflakeFlaws: readonly SnowflakeFlaw[] = [
   {
     name: 'no-last-timestamp',
-    text: 'Does not remember the last tick. When the sequence runs out, the same tick starts again.',
+    text: 'Does not remember the last timestamp. When the sequence overflows, it reuses that timestamp.',
     breaks: {
       standing: (clockTick, lastTick) => {
         const position = sound.standing(clockTick, lastTick)
@@ -22,14 +22,14 @@ export const snowflakeFlaws: readonly SnowflakeFlaw[] = [
   },
   {
     name: 'rollback-ignored',
-    text: 'Follows a clock that goes back, and starts the sequence again.',
+    text: 'Ignores a clock rollback, and resets the sequence.',
     breaks: {
       standing: (clockTick, lastTick) => (clockTick === lastTick ? 'same' : 'later'),
     },
   },
   {
     name: 'sequence-unbounded',
-    text: 'Goes on counting when the sequence runs out, and changes the bits of the worker id.',
+    text: 'Lets the sequence overflow into the bits of the worker id.',
     breaks: { sequenceEnd: (sequenceBits) => 2 ** (sequenceBits + 1) - 1 },
   },
   {
@@ -39,27 +39,27 @@ export const snowflakeFlaws: readonly SnowflakeFlaw[] = [
   },
   {
     name: 'turn-reused',
-    text: 'Takes the next turn even if its value was already used for this tick.',
+    text: 'Takes the next clock sequence (turn) even if its value was already used for this tick.',
     breaks: { isTurnFree: () => true },
   },
   {
     name: 'borrow-unbounded',
-    text: 'Borrows ids from the future without a limit, so that their times are wrong.',
+    text: 'Borrows ids from the future without a limit, so that their timestamps are wrong.',
     breaks: { mayBorrow: () => true },
   },
   {
     name: 'mark-ignored',
-    text: 'Starts at the time of the clock and ignores the mark from before the restart.',
+    text: 'Starts from the clock after a restart, and ignores the high-water mark.',
     breaks: { lastTickOf: () => -1 },
   },
   {
     name: 'mark-not-awaited',
-    text: 'Gives ids above the mark while a later mark is still being saved.',
+    text: 'Issues ids above the high-water mark while a later mark is still being saved.',
     breaks: { isBelowMark: () => true },
   },
   {
     name: 'lease-not-fenced',
-    text: 'Goes on making ids when its worker id may belong to another generator.',
+    text: 'Keeps issuing ids when its worker id may belong to another generator.',
     breaks: { isHeld: () => true },
   },
 ]

@@ -30,12 +30,12 @@ export interface LeaseFlaw {
 export const leaseFlaws: readonly LeaseFlaw[] = [
   {
     name: 'lease-from-answer',
-    text: 'Counts a lease from the arrival of the answer, although the lender counts from its sending.',
+    text: 'Counts a lease from the arrival of the response, although the lease store has counted since the request.',
     breaks: { heldUntil: (_sentAtMs, receivedAtMs, forMs) => receivedAtMs + forMs },
   },
   {
     name: 'lease-loss-ignored',
-    text: 'Goes on although the lender says that the id belongs to another holder.',
+    text: 'Keeps its worker id although the lease store says that it belongs to another holder.',
     breaks: { heldAfterLoss: () => Number.POSITIVE_INFINITY },
   },
 ]

@@ -145,7 +145,7 @@ export class HeldLock {
   async #watchExpiry(): Promise<void> {
     while (await this.#sleepWhileHeld(this.#untilMs - this.#requests.clock.elapsed())) {
       if (this.isHeld()) continue
-      this.#lose('it expired before it could be extended')
+      this.#lose('it expired before it could be renewed')
       // The lock may not have expired in the store yet, so release it for the waiters.
       if (!this.#requests.closed.aborted) await this.#requests.leave(this.#claim).catch(() => false)
     }

@@ -85,7 +85,7 @@ const byNameAndCounter: Partial<LockRules> = {
 export const labFlaws: readonly LabFlaw[] = [
   {
     name: 'fence-ignored',
-    text: 'The database does not compare tokens, so a program writes after its lock is over.',
+    text: 'The database does not check fencing tokens, so a client writes after its lock has expired.',
     where: frequentFaults,
     breaks: { seats: { mayPass: () => true } },
   },
@@ -97,7 +97,7 @@ export const labFlaws: readonly LabFlaw[] = [
   },
   {
     name: 'release-of-others',
-    text: 'A release deletes the lock without a look at its holder, like a plain DEL.',
+    text: 'A release deletes the lock without checking its holder, like a plain DEL.',
     where: frequentFaults,
     breaks: {
       scripts: {
@@ -107,13 +107,13 @@ export const labFlaws: readonly LabFlaw[] = [
   },
   {
     name: 'time-from-answer',
-    text: 'A program counts the time of its lock from the answer, although Redis has counted since the question.',
+    text: 'A client counts the TTL of its lock from the response, although Redis has counted since the request.',
     where: frequentFaults,
     breaks: { lock: { heldUntil: (_sentAtMs, receivedAtMs, ttlMs) => receivedAtMs + ttlMs } },
   },
   {
     name: 'drift-ignored',
-    text: 'A program uses its lock for its whole time, although its clock can be slower than that of Redis.',
+    text: 'A client uses its lock for the whole TTL, although its clock can be slower than that of Redis.',
     where: {
       nodes: 2,
       config: { ttlMs: 12_000, waitMs: 20_000, workMs: 13_000 },
@@ -126,13 +126,13 @@ export const labFlaws: readonly LabFlaw[] = [
   },
   {
     name: 'used-after-loss',
-    text: 'A program has no watchdog that looks at the clock. It uses its lock until Redis says that the lock is lost.',
+    text: 'A client has no watchdog that checks the clock. It uses its lock until Redis says that the lock is lost.',
     where: frequentFaults,
     breaks: { lock: { heldUntil: (sentAtMs) => sentAtMs + 3_600_000 } },
   },
   {
     name: 'extension-after-expiry',
-    text: 'An extension writes the lock without a look at its holder, like a plain SET. So a late one takes the lock from the next holder.',
+    text: 'A renewal writes the lock without checking its holder, like a plain SET. So a late one takes the lock from the next holder.',
     where: { ...threeSales, faults: [{ at: 380, do: 'pause', node: 'n1', for: 500 }] },
     breaks: {
       scripts: { extend: edited(extend, 'if not isHolder then return {0} end', 'holders = {}') },
@@ -140,25 +140,25 @@ export const labFlaws: readonly LabFlaw[] = [
   },
   {
     name: 'newest-first',
-    text: 'The program that came last is served first, so others can wait for ever.',
+    text: 'The newest waiter is served first, so others can starve.',
     where: threeSales,
     breaks: { scripts: { ask: edited(ask, 'at or #queue + 1', 'at or 1') } },
   },
   {
     name: 'herd',
-    text: 'All programs in ZooKeeper watch the entry of the holder, so each release wakes them all.',
+    text: 'All waiters watch the holder’s znode, so each release wakes them all (thundering herd).',
     where: { ...threeSales, config: { store: 'zookeeper', ttlMs: 1_500, workMs: 400 } },
     breaks: { watching: watchHolder },
   },
   {
     name: 'lock-without-end',
-    text: 'A lock has no time to live, so nobody gets the lock of a program that crashed.',
+    text: 'A lock has no TTL, so it is never released if its holder crashes.',
     where: frequentFaults,
     breaks: { scripts: allEdited('if ends + 0 > now then', 'if true then') },
   },
   {
     name: 'vanished-waiter-kept',
-    text: 'A program that crashed while it waited keeps its place in the queue, and blocks all others.',
+    text: 'A waiter that has crashed keeps its place in the queue, and blocks all others.',
     where: frequentFaults,
     breaks: {
       scripts: {
@@ -186,7 +186,7 @@ export const labFlaws: readonly LabFlaw[] = [
   },
   {
     name: 'holder-id-reused',
-    text: 'A holder is known by the name of its program and a counter. After a restart, the program takes the queue entry of its previous incarnation for its own.',
+    text: 'A holder is identified by its client’s name and a counter. After a restart, the client mistakes the queue entry of its previous incarnation for its own.',
     where: {
       nodes: 2,
       config: { store: 'zookeeper', ttlMs: 1_500, waitMs: 5_000, workMs: 2_000 },
@@ -201,13 +201,13 @@ export const labFlaws: readonly LabFlaw[] = [
   },
   {
     name: 'holder-id-shared',
-    text: 'A holder is known by the name of its program and a counter. Two programs with the same name both get the lock.',
+    text: 'A holder is identified by its client’s name and a counter. Two clients with the same name both get the lock.',
     where: { ...twoSales, config: { sharesName: true, workMs: 300 }, faults: [] },
     breaks: { lock: byNameAndCounter },
   },
   {
     name: 'redis-answers-early',
-    text: 'Redis grants a lock before its disk has it, as with its usual settings, and forgets the lock in a crash.',
+    text: 'Redis grants a lock before it is on disk, as with its default settings, and forgets the lock in a crash.',
     where: {
       ...twoSales,
       config: { workMs: 300 },
@@ -218,7 +218,7 @@ export const labFlaws: readonly LabFlaw[] = [
   },
   {
     name: 'redis-votes-early',
-    text: 'A Redis of Redlock that has lost its data gives locks at once, although a lock that it forgot may still be held.',
+    text: 'A Redlock master that has lost its data grants locks at once, although a lock that it forgot may still be held.',
     where: {
       ...twoSales,
       config: { masters: 3, workMs: 300 },

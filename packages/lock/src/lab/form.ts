@@ -43,7 +43,7 @@ const rare: readonly SettingDeclaration<LockLabConfig>[] = [
     choices: {
       del: 'SET NX PX, and DEL',
       'compare-and-delete': 'SET NX PX, and compare before DEL',
-      redlock: 'RedLock',
+      redlock: 'Redlock',
       synchronized: 'synchronized, within each process',
     },
   },
@@ -90,7 +90,7 @@ export const form: Form<LockLabConfig, LockOp, LockValue> = {
     },
     {
       name: 'masters',
-      label: 'Redis masters (RedLock from 2)',
+      label: 'Redis masters (Redlock from 2)',
       isServers: true,
       values: [1, 3, 5],
       applies: hasMasters,
@@ -139,7 +139,7 @@ export const form: Form<LockLabConfig, LockOp, LockValue> = {
       mark: 'aborted a failover',
       text: 'Sentinel found no replica to promote, and waits for twice its failover-timeout',
     },
-    { mark: 'had no validity left', text: 'a client gave up a RedLock whose validity had run out' },
+    { mark: 'had no validity left', text: 'a client gave up a Redlock whose validity had run out' },
   ],
   suspicionMarks: [
     'found the master down',

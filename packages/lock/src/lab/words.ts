@@ -58,7 +58,7 @@ export const words: Words = {
       redis: '单机 Redis',
       expiry: '锁过期与 fencing token',
       failover: '主从复制与切换',
-      redlock: 'RedLock',
+      redlock: 'Redlock',
       zookeeper: 'ZooKeeper',
       compared: '四种锁的对比',
     },

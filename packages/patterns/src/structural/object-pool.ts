@@ -41,8 +41,8 @@ export class PoolError extends Error {
   constructor(code: PoolFault) {
     super(
       code === 'exhausted'
-        ? 'all objects of the pool are lent; release one, or raise sizeMax'
-        : 'the pool did not lend this object, or has taken it back already',
+        ? 'all objects of the pool are in use; release one, or raise sizeMax'
+        : 'this object is not from the pool, or was already released',
     )
     this.code = code
   }

@@ -156,7 +156,7 @@ export function changed(
   const named = new Set<NodeId>()
   for (const step of steps) {
     const { id } = step
-    if (named.has(id)) return refusal('named-twice', `${id} stands in two steps; one is enough`)
+    if (named.has(id)) return refusal('named-twice', `${id} appears in two steps; one is enough`)
     named.add(id)
     const next = applyStep(to, step)
     if ('code' in next) return next
@@ -197,7 +197,7 @@ function applyStep(from: Configuration, step: MembershipStep): Configuration | C
     case 'add-voter':
     case 'add-learner': {
       if (isVoting || isLearner) {
-        const is = isVoting ? 'votes already' : 'learns already; promote it if it is to vote'
+        const is = isVoting ? 'votes already' : 'is a learner already; promote it if it is to vote'
         return refusal('already-a-member', `${id} ${is}`)
       }
       const { voters, learners } = from

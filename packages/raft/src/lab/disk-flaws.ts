@@ -122,7 +122,7 @@ export const diskFlaws: readonly RaftFlaw[] = [
   },
   {
     name: 'bootstrap-again',
-    text: 'A founder that lost its disk bootstraps at once, and creates a second cluster (thesis §4.4).',
+    text: 'An initial member that lost its disk bootstraps at once, and creates a second cluster (thesis §4.4).',
     options: { bootstrap: true, bootstrapDelayMs: 0 },
   },
   {

@@ -29,12 +29,12 @@ export const flaws: readonly RaftFlaw[] = [
   },
   {
     name: 'believe-any-term',
-    text: 'A node believes every term that a message names, also the last one that exists (§5.1, where nobody lies).',
+    text: 'A node accepts any term in a message, even the highest possible one (§5.1, where nobody lies).',
     rules: { mayLeap: () => true },
   },
   {
     name: 'vote-for-stale-log',
-    text: 'A node votes without a look at the candidate’s log (§5.4.1).',
+    text: 'A node votes without checking the candidate’s log (§5.4.1).',
     rules: { isUpToDate: () => true },
   },
   {
@@ -75,7 +75,7 @@ export const flaws: readonly RaftFlaw[] = [
   },
   {
     name: 'truncate-always',
-    text: 'A follower cuts its log after every append, even without a conflict (§5.3).',
+    text: 'A follower truncates its log after every append, even without a conflict (§5.3).',
     rules: {
       survives: (agreed, conflict, last) =>
         conflict === 0 ? agreed : paper.survives(agreed, conflict, last),
@@ -83,12 +83,12 @@ export const flaws: readonly RaftFlaw[] = [
   },
   {
     name: 'commit-older-term',
-    text: 'A leader commits an entry of an older term by counting its copies (§5.4.2, figure 8).',
+    text: 'A leader commits an entry of an older term by counting its replicas (§5.4.2, figure 8).',
     rules: { mayCommit: () => true },
   },
   {
     name: 'apply-twice',
-    text: 'A node applies a repeated operation again, although the session of the client has its answer (thesis §6.3).',
+    text: 'A node applies a repeated operation again, although the client’s session has its response (thesis §6.3).',
     rules: { mayApply: () => true },
   },
   {
@@ -116,7 +116,7 @@ export const flaws: readonly RaftFlaw[] = [
   },
   {
     name: 'lease-with-drift',
-    text: 'A leader corrects for the drift of clocks in the wrong direction, and trusts its lease for too long (thesis §6.4.1).',
+    text: 'A leader corrects for clock drift in the wrong direction, and trusts its lease for too long (thesis §6.4.1).',
     rules: { leaseMs: (timeoutMs, drift) => (timeoutMs * (1 + drift)) / (1 - drift) },
   },
   {
@@ -131,12 +131,12 @@ export const flaws: readonly RaftFlaw[] = [
   },
   {
     name: 'change-before-settled',
-    text: 'A leader begins a change of the members before the previous change is committed (thesis §4.1).',
+    text: 'A leader begins a membership change before the previous change is committed (thesis §4.1).',
     rules: { isSettled: () => true },
   },
   {
     name: 'change-before-own-commit',
-    text: 'A new leader begins a change of the members before an entry of its own term is committed (Ongaro’s correction of thesis §4.1, 2015).',
+    text: 'A new leader begins a membership change before an entry of its own term is committed (Ongaro’s correction of thesis §4.1, 2015).',
     rules: { mayChange: () => true },
   },
   {
@@ -169,30 +169,30 @@ export const flaws: readonly RaftFlaw[] = [
   },
   {
     name: 'forget-vote',
-    text: 'A node that removes old entries from its disk removes its term and its vote too (figure 2, persistent state).',
+    text: 'A node that compacts its log discards its term and its vote too (figure 2, persistent state).',
     patch: (_node, runtime) => replace(runtime, 'append', votesOnce),
   },
   {
     name: 'expire-by-own-clock',
-    text: 'A node ends idle sessions by its own clock, so it refuses operations that the others apply (thesis §6.3).',
+    text: 'A node expires idle sessions by its own clock, so it refuses operations that the others apply (thesis §6.3).',
     patch: ({ node: { replica } }, context) =>
       replace(replica.sessions, 'expire', (expire) => () => expire(context.elapsed())),
   },
   {
     name: 'lease-expires-by-local-clock',
-    text: 'A node ends leases by its own clock, so it removes keys that the others still have (etcd, lease API; thesis §6.3).',
+    text: 'A node expires leases by its own clock, so it removes keys that the others still have (etcd, lease API; thesis §6.3).',
     patch: ({ store }, context) =>
       replace(store, 'advance', (advance) => () => advance(context.elapsed())),
   },
   {
     name: 'snapshot-without-leases',
-    text: 'A snapshot holds the keys but not the leases, so a node that starts from it never ends them (§7).',
+    text: 'A snapshot holds the keys but not the leases, so a node that starts from it never expires them (§7).',
     patch: ({ store }) =>
       replace(store, 'save', (save) => () => ({ ...save(), leases: new Leases().save() })),
   },
   {
     name: 'lease-never-ends',
-    text: 'No node ends a lease, so keys with leases stay for ever (etcd, lease API).',
+    text: 'No node expires a lease, so keys with leases stay for ever (etcd, lease API).',
     patch: ({ store }) => replace(store, 'advance', () => () => undefined),
   },
   {

@@ -28,7 +28,7 @@ export const parts: readonly SettingDeclaration<ShopConfig>[] = [
       'plain-redis': 'Redis, fixed TTL',
       redis: 'Redis, watchdog, fsync',
       sentinel: 'Sentinel',
-      redlock: 'RedLock',
+      redlock: 'Redlock',
       zookeeper: 'ZooKeeper',
       etcd: 'etcd',
     },

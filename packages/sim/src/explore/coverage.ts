@@ -72,7 +72,7 @@ function swarmText({ runs, unknown }: SwarmSummary): string {
   const decided = runs - (unknown?.runs ?? 0)
   return decided === 0
     ? 'The swarm decided no run'
-    : `The swarm found no violation in ${counted(decided, 'run')}, which is no proof`
+    : `The swarm found no violation in ${counted(decided, 'run')}, which is not a proof`
 }
 
 function exhaustiveText(

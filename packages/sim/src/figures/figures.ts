@@ -1,4 +1,4 @@
-/** The figures of a run, from its history and its trace. Simulated time has network and disks in it, but no CPU. */
+/** The figures of a run, from its history and its trace. Simulated time includes the network and disks, but no CPU. */
 import type { Fact, Milliseconds, WordedFact } from '@lockstep/process'
 import type { Run } from '../execution.ts'
 import type { Safeguard } from '../lab/form.ts'

@@ -59,7 +59,7 @@ const en = {
     'Clients gave up after {time}. Raise the timeout of an operation to see whether an answer comes later',
   'figures.skipped': 'Fault {number} had no effect, so these figures are without it. {why}',
   'figures.slow-start':
-    'The clients needed {time} for their first answers, which is in no latency or outage',
+    'The clients needed {time} for their first answers, which counts as neither latency nor outage',
 }
 
 const zh: typeof en = {

@@ -29,7 +29,7 @@ const withGap: Rules['synchronize'] = (history, follower) => {
 export const flaws: readonly ZabFlaw[] = [
   {
     name: 'enter-before-sync',
-    text: 'A follower says that it has the history of its leader before its disk has that history (ZOOKEEPER-4646).',
+    text: 'A follower acknowledges its leader’s history before that history is on disk (ZOOKEEPER-4646).',
     where: {
       disk: { syncMinMs: 20, syncSpreadMs: 60, loseAll: 1 },
       faults: { everyMs: 60, kinds: { crash: 1 }, settings: true },
@@ -38,7 +38,7 @@ export const flaws: readonly ZabFlaw[] = [
   },
   {
     name: 'epoch-before-history',
-    text: 'A follower writes down the new epoch before it has the history of that epoch (ZOOKEEPER-4643).',
+    text: 'A follower persists the new epoch before it has the history of that epoch (ZOOKEEPER-4643).',
     patch: ({ zab: { storage } }) => {
       const acceptEpoch = storage.acceptEpoch.bind(storage)
       storage.acceptEpoch = (epoch, founding) => {
@@ -54,12 +54,12 @@ export const flaws: readonly ZabFlaw[] = [
   },
   {
     name: 'leader-without-history',
-    text: 'The servers elect the one whose name comes last, and nobody looks at its history (ZAB paper, step l.1.2).',
+    text: 'The servers elect the one with the highest id, without comparing their histories (ZAB paper, step l.1.2).',
     rules: { isBetterVote: (vote, than) => vote.leader > than.leader, isLater: () => false },
   },
   {
     name: 'truncate-too-much',
-    text: 'A follower removes one transaction more than its leader said (ZOOKEEPER-1156).',
+    text: 'A follower truncates one transaction more than its leader asked for (ZOOKEEPER-1156).',
     patch: ({ zab: { storage } }) => {
       const truncate = storage.truncate.bind(storage)
       storage.truncate = ({ index }) =>
@@ -98,7 +98,7 @@ export const flaws: readonly ZabFlaw[] = [
   },
   {
     name: 'truncate-in-memory',
-    text: 'A server removes surplus transactions from its memory, but not from its disk (ZOOKEEPER-2845).',
+    text: 'A server truncates its log in memory, but not on disk (ZOOKEEPER-2845).',
     patch: (_node, runtime) => {
       const append = runtime.append.bind(runtime)
       let last = -1
@@ -118,7 +118,7 @@ export const flaws: readonly ZabFlaw[] = [
   },
   {
     name: 'diff-for-empty',
-    text: 'A server with an empty disk gets only new transactions, although its leader has forgotten the old ones (ZOOKEEPER-4352).',
+    text: 'A server with an empty disk gets only new transactions, although its leader has compacted the old ones (ZOOKEEPER-4352).',
     where: {
       config: { snapshotTxns: 1, keepTxns: 0 },
       faults: { everyMs: 150, kinds: { 'lose-disk': 2, crash: 1 }, settings: true },
@@ -132,7 +132,7 @@ export const flaws: readonly ZabFlaw[] = [
   },
   {
     name: 'diff-with-a-gap',
-    text: 'A leader has forgotten what a late follower needs next, and sends only what comes after that (ZOOKEEPER-2418).',
+    text: 'A leader has compacted what a lagging follower needs next, and sends only what comes after that (ZOOKEEPER-2418).',
     where: { config: { snapshotTxns: 1, keepTxns: 0 } },
     rules: { synchronize: withGap },
   },
@@ -186,7 +186,7 @@ export const flaws: readonly ZabFlaw[] = [
   },
   {
     name: 'counter-runs-over',
-    text: 'The numbers of an epoch run into the next epoch, which then has two leaders (ZOOKEEPER-1277).',
+    text: 'The zxid’s counter overflows into the next epoch, which then has two leaders (ZOOKEEPER-1277).',
     where: { config: { counterMax: 8 } },
     rules: {
       nextZxid: (last, counterMax) =>

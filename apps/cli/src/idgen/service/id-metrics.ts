@@ -19,7 +19,7 @@ export class IdMetrics {
   readonly #registry = new Registry()
   readonly #issued = new Counter({
     name: 'lockstep_ids_issued_total',
-    help: 'Ids that were given.',
+    help: 'Ids that were issued.',
     labelNames: ['kind'],
     registers: [this.#registry],
   })

@@ -179,7 +179,7 @@ function isRequestAllowed(headers: IncomingMessage['headers'], listening: string
 /** A request for more ids than the rate allows. */
 class RateLimitError extends Error {
   constructor(idsPerSecond: number) {
-    super(`this service gives at most ${idsPerSecond} ids per second: ask again in a second`)
+    super(`this service gives at most ${idsPerSecond} ids per second: retry in a second`)
   }
 }
 
@@ -200,7 +200,7 @@ function decoded(tag: string): string {
   try {
     return decodeURIComponent(tag)
   } catch {
-    throw new IdError('invalid-option', `'${tag}' is not encoded as a part of a URL is`)
+    throw new IdError('invalid-option', `'${tag}' is not correctly URL-encoded`)
   }
 }
 

@@ -241,12 +241,12 @@ export const locks: readonly OpenQuestion[] = [
   {
     id: 'redis-or-zookeeper',
     lesson: 'lock-zookeeper',
-    also: ['Redis 和 ZooKeeper 分布式锁的区别', 'RedLock 安全吗', 'Is RedLock safe'],
+    also: ['Redis 和 ZooKeeper 分布式锁的区别', 'Redlock 安全吗', 'Is Redlock safe'],
     en: {
       ask: 'Would you use Redis or ZooKeeper for a distributed lock?',
       answer: [
         'Redis is fast, but a failover can lose the lock. That is fine if the lock only saves duplicate work.',
-        'RedLock takes a majority of independent masters. It relies on clocks, and has no fencing token. Redisson has deprecated it.',
+        'Redlock takes a majority of independent masters. It relies on clocks, and has no fencing token. Redisson has deprecated it.',
         'ZooKeeper and etcd keep the lock through a failover, queue the waiters, and give a growing number to fence with. Each lock costs a consensus write.',
         'No lock stops a paused holder from writing late. For correctness, the resource must check.',
       ],
@@ -255,7 +255,7 @@ export const locks: readonly OpenQuestion[] = [
       ask: '分布式锁应该选 Redis 还是 ZooKeeper？',
       answer: [
         'Redis 性能高，但主从切换可能丢锁。如果加锁只是为了避免重复工作，它就够用。',
-        'RedLock 要求过半的独立主节点同意，但它依赖时钟，也没有 fencing token。Redisson 已将它弃用。',
+        'Redlock 要求过半的独立主节点同意，但它依赖时钟，也没有 fencing token。Redisson 已将它弃用。',
         'ZooKeeper 和 etcd 在故障转移时不丢锁，等待者按序排队，还能提供递增的编号作为 fencing token。代价是每次加锁都要一次共识写入。',
         '任何锁都挡不住停顿过的持有者迟到的写入。要保证正确性，必须由资源一侧校验。',
       ],

@@ -80,7 +80,7 @@ export const locks: readonly ReviewQuestion[] = [
       why: 'The client subtracts the elapsed time from the TTL. The masters do not replicate, and give no fencing token.',
     },
     zh: {
-      ask: 'RedLock 何时算加锁成功？',
+      ask: 'Redlock 何时算加锁成功？',
       choices: [
         '在 TTL 内得到过半独立主节点的同意',
         '所有主节点都同意，无论耗时多久',
@@ -103,7 +103,7 @@ export const locks: readonly ReviewQuestion[] = [
       why: 'Its key expires early there, and a second client finds a majority.',
     },
     zh: {
-      ask: '什么情况会让 RedLock 出现两个持有者？',
+      ask: '什么情况会让 Redlock 出现两个持有者？',
       choices: ['某个节点的时钟向前跳变', '一个节点宕机且不再恢复', '两个客户端在同一时刻加锁'],
       why: '该节点上的键提前过期，第二个客户端也能凑够过半。',
     },
@@ -138,7 +138,7 @@ export const locks: readonly ReviewQuestion[] = [
         'A check of the lock right before each write',
         'A watchdog thread that keeps renewing the TTL',
       ],
-      why: 'A pause can come after any check, and it stops the watchdog too. Neither `SET NX PX` nor RedLock gives such a token.',
+      why: 'A pause can come after any check, and it stops the watchdog too. Neither `SET NX PX` nor Redlock gives such a token.',
     },
     zh: {
       ask: '持有者停顿超过 TTL 后继续写入，什么能阻止它？',
@@ -147,7 +147,7 @@ export const locks: readonly ReviewQuestion[] = [
         '每次写入之前再检查一次是否持有锁',
         '由看门狗线程不断为锁续期',
       ],
-      why: '停顿可能发生在任何检查之后，看门狗也会一起停顿。`SET NX PX` 和 RedLock 都不提供这种令牌。',
+      why: '停顿可能发生在任何检查之后，看门狗也会一起停顿。`SET NX PX` 和 Redlock 都不提供这种令牌。',
     },
   },
   {

@@ -175,7 +175,7 @@ const locks: readonly Solution[] = [
       'Lock a majority of independent masters.',
       'It needs several servers, and trusts their clocks.',
     ],
-    zh: ['RedLock', '在过半的独立节点上加锁。', '需要多个节点，且依赖时钟。'],
+    zh: ['Redlock', '在过半的独立节点上加锁。', '需要多个节点，且依赖时钟。'],
   },
   {
     lesson: 'lock-zookeeper',

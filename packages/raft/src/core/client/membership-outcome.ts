@@ -11,7 +11,7 @@ export function membershipOutcome(response: CallResult): MembershipOutcome {
   if (result?.type === 'changed') return { type: 'ok', value: result.configuration }
   if (maybeProposed) {
     const text =
-      'no answer says whether the members changed, or may still: ask who they are before it is asked again'
+      'the membership may have changed, or may still change: list the members before you retry'
     return { type: 'unknown', code: 'timeout', text }
   }
   if (result?.type === 'change-refused') {

@@ -68,11 +68,11 @@ export function unknownAfter({
 }: CallResult): Outcome<never> & { readonly type: 'unknown' } {
   if (result?.type === 'session-expired') {
     const text =
-      'the session expired, and an earlier copy of the command may have been applied: read the state before you ask again'
+      'the session expired, and an earlier copy of the command may have been applied: read the state before you retry'
     return { type: 'unknown', code: 'session-expired', text }
   }
   const text =
-    'no answer came in time, and the command may have been applied, or may still be: read the state before you ask again, or give it more time'
+    'no answer came in time, and the command may have been applied, or may still be: read the state before you retry, or give it more time'
   return { type: 'unknown', code: 'timeout', text }
 }
 
@@ -95,13 +95,13 @@ export function failureOf({ result, maybeProposed }: CallResult): Failed {
   }
   if (result.type === 'malformed') return malformed(result.text)
   if (result.type === 'transferring') {
-    const text = `the leader was transferring leadership to ${result.to}: ask again`
+    const text = `the leader was transferring leadership to ${result.to}: retry`
     return { ...failed('dropped', text), leader: result.to }
   }
   if (result.type === 'superseded') {
     return failed(
       'dropped',
-      'the client has the answer to this command already: ask again as a new command',
+      'the client already has the response to this command: ask again as a new command',
     )
   }
   return noLeaderFailure(undefined, maybeProposed)
@@ -117,7 +117,7 @@ export function malformed(problem: string): Failed {
 
 /** The outcome when no leader responded in time. `leader` is the last node's hint, or `null` if it had none. */
 function noLeaderFailure(leader: NodeId | null | undefined, maybeProposed: boolean): Failed {
-  const remedy = 'see that a majority of the nodes is up and reachable, and ask again'
+  const remedy = 'see that a majority of the nodes is up and reachable, and retry'
   if (leader === undefined && maybeProposed)
     return failed('timeout', `no answer came in time: ${remedy}`)
   if (leader === undefined)

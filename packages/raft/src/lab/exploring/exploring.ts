@@ -57,7 +57,7 @@ export const exploring: Exploring<RaftLabConfig, RaftLook> = {
   levels: ({ term }) => ({ terms: term }),
   refuses: ({ reads }) =>
     reads === 'lease'
-      ? "A search cannot judge reads 'lease', because its clocks stand still."
+      ? "A search cannot judge reads 'lease', because its clocks do not advance."
       : undefined,
   marks: ['became leader'],
   leavesOut: [

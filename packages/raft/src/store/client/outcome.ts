@@ -18,7 +18,7 @@ const texts: Readonly<Record<RefusalCode, string>> = {
   'lease-provided': 'a lease was given together with ignoreLease',
   'lease-not-found': 'there is no such lease; it may have expired',
   'lease-exists': 'there is a lease with this id already; ask for another id, or for 0',
-  'ttl-too-large': 'a lease lives nine billion seconds at most',
+  'ttl-too-large': 'the TTL of a lease is at most nine billion seconds',
   'duplicate-key': 'one branch of the transaction writes a key twice, or writes and removes it',
   'too-many-operations':
     'the transaction is too large: a list has at most 128 elements, and all steps are at most 1024',
@@ -26,7 +26,7 @@ const texts: Readonly<Record<RefusalCode, string>> = {
   'too-many-removals': 'too many keys would be removed at once: remove them in smaller ranges',
   'lease-full': 'the lease has too many keys: spread them over several leases',
   'not-a-counter': 'a counter holds a whole number in decimal digits, between -2^52 and 2^52',
-  'too-large': 'the answer would be too large: ask for less at once',
+  'too-large': 'the response would be too large: ask for less at once',
   'no-space': 'the store is full: compact its history or remove keys, and then clear the alarm',
 }
 
@@ -62,5 +62,5 @@ export function refusedOutcome(refused: Refused): StoreOutcome<never> {
   }
   if (max === undefined) return failed(code, texts[code])
   const unit = code === 'too-large' || code === 'no-space' ? ' bytes' : ''
-  return { ...failed(code, `${texts[code]}; the most is ${max}${unit}`), limits: { max } }
+  return { ...failed(code, `${texts[code]}; the maximum is ${max}${unit}`), limits: { max } }
 }

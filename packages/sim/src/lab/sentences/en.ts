@@ -109,16 +109,16 @@ export const commonSentencesEn: Sentences = {
   'nothing-threw': 'No process threw in {steps} steps; no invariants were checked',
   'nothing-judged':
     'Safety was not judged: no checker had anything to examine. No process threw in {steps} steps',
-  'clients-finished': 'Live: every client finished',
-  live: 'Live: {reads} of {all} final reads answered after the heal',
-  'reads-failed': 'Not live: {reads} of {all} final reads failed after the heal',
-  lagging: 'Not live: {@nodes} did not catch up after the heal',
+  'clients-finished': 'Liveness: every client finished',
+  live: 'Liveness: {reads} of {all} final reads answered after the heal',
+  'reads-failed': 'Liveness violated: {reads} of {all} final reads failed after the heal',
+  lagging: 'Liveness violated: {@nodes} did not catch up after the heal',
   'lasting-safety-only':
     'Progress was not judged: a fault still lasts, so the final reads were left out',
   'no-quorum-safety-only': 'Progress was not judged: the lost disks have left no quorum',
   'lasting-undecided':
     'Undecided: the checkers need the final reads, which begin only when no fault lasts',
-  unanswered: 'Not live: {@clients} got no answer in time after the heal',
+  unanswered: 'Liveness violated: {@clients} got no answer in time after the heal',
 
   // The kit's protocols and checkers.
   'on-disk': 'On disk',

@@ -32,7 +32,7 @@ const busy: NonNullable<Flaw['where']> = {
 export const flaws: readonly TreeFlaw[] = [
   {
     name: 'event-after-state',
-    text: 'A server tells its clients of a change only after the next one (ZooKeeper guide, watches).',
+    text: 'A server sends a watch event only after the next change (ZooKeeper guide, watches).',
     patch: (_node, machine) => {
       const apply = machine.apply.bind(machine)
       let late: readonly GuardedEvent[] = []
@@ -46,7 +46,7 @@ export const flaws: readonly TreeFlaw[] = [
   },
   {
     name: 'latest-is-local',
-    text: 'A server reads the newest state from its own memory, and asks nobody (ZOOKEEPER-1675).',
+    text: 'A server serves a linearizable read from its local state, without a quorum (ZOOKEEPER-1675).',
     patch: (node) => {
       const receive = node.receive.bind(node)
       node.receive = (from, message) => {
@@ -64,7 +64,7 @@ export const flaws: readonly TreeFlaw[] = [
   },
   {
     name: 'answer-of-yesterday',
-    text: 'A server keeps its answers, and does not notice that the node has changed (ZooKeeper guide, sequential consistency).',
+    text: 'A server caches its responses, and does not notice that the znode has changed (ZooKeeper guide, sequential consistency).',
     patch: (_node, machine) => {
       const query = machine.query.bind(machine)
       const cache = new Map<string, Applied>()

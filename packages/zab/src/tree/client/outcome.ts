@@ -44,7 +44,7 @@ const texts: Readonly<Record<TreeFailure, string>> = {
   'invalid-acl': `the ACL is empty or too long, has a wrong id, or says 'auth' for a client without credentials`,
   'quota-exceeded': 'the write would exceed a quota',
   'nested-quota': 'a znode above or below this one has a quota already',
-  'session-expired': 'the session is over, and its ephemeral nodes are gone',
+  'session-expired': 'the session has ended, and its ephemeral znodes are gone',
   'session-moved': 'the session uses another connection now',
   ...failureMessages,
   'bad-operation': 'the operation is too large, or not valid',

@@ -62,9 +62,9 @@ export const translations: Sentences = {
   'role.counter': '计数器',
   'checker.index pages': '索引页',
 
-  'flaw.no-last-timestamp': '不记得上一个时间单位。序号用完时，同一个时间单位重新开始。',
-  'flaw.rollback-ignored': '跟着回拨的时钟走，并让序号重新开始。',
-  'flaw.sequence-unbounded': '序号用完后继续往上数，改变了机器号的位。',
+  'flaw.no-last-timestamp': '不记录上一次的时间戳。序号溢出后，重复使用同一个时间戳。',
+  'flaw.rollback-ignored': '忽略时钟回拨，并重置序号。',
+  'flaw.sequence-unbounded': '序号溢出到机器号所在的位。',
   'flaw.sequence-reset-early': '在拒绝落后的时钟之前就重置序号，就像最初的 Snowflake。',
   'flaw.turn-reused': '即使下一个轮次在这个时间已经用过，也照样使用。',
   'flaw.borrow-unbounded': '无限制地借用未来的 id，所以其中的时间是错的。',
@@ -73,12 +73,12 @@ export const translations: Sentences = {
   'flaw.lease-not-fenced': '机器号可能已属于别的生成器时，仍继续生成 id。',
   'flaw.one-id-too-many': '在号段结束后多给一个 id，而它属于别的生成器。',
   'flaw.segment-used-twice': '把当前号段留作下一个号段，又用了一遍。',
-  'flaw.lease-from-answer': '从收到回答时开始计算租约，而租约存储从发送时开始计算。',
+  'flaw.lease-from-answer': '从收到响应时开始计算租约，而租约存储从收到请求时就开始计算。',
   'flaw.lease-loss-ignored': '租约存储说机器号已属于别的持有者，却仍继续使用。',
   'flaw.worker-id-shared': '租约存储不检查哪些机器号已被占用，所以几个节点得到同一个。',
   'flaw.loans-forgotten': '租约存储重启后，忘记哪些机器号已被占用。',
   'flaw.redis-floor-unchecked': 'Redis 可能丢失号码后，计数器忽略上界，又从 1 开始。',
-  'flaw.segment-before-sync': '数据库在磁盘保存之前就给出号段。崩溃后，它再次给出同一个号段。',
+  'flaw.segment-before-sync': '数据库在落盘之前就分配号段，崩溃后会再次分配同一个号段。',
   'flaw.eviction-unchecked':
     '向内存满时会淘汰任意键的 Redis 租用机器号。租约被淘汰后，同一个机器号会再次租出。',
   'flaw.async-commit-inherited': '写入时沿用会话的异步提交。数据库崩溃后，已在使用的号段被回滚。',
@@ -100,7 +100,7 @@ export const translations: Sentences = {
     '服务器可能导致 id 重复：Redis 的 maxmemory-policy 为 allkeys-random，内存满时会淘汰任意键。请改用 noeviction 或 volatile 策略，或用 checksServer: false 接受风险',
   'error.unflushed':
     '服务器可能导致 id 重复：innodb_flush_log_at_trx_commit = 0 时，崩溃可能丢失已提交的写入。请把它设为 1，或用 checksServer: false 接受风险',
-  'error.no-response': '{ms} 毫秒内没有回答：对方可能已停机',
+  'error.no-response': '{ms} 毫秒内没有响应：对方可能已停机',
 
   'error.not-saved': '高水位无法保存：请检查保存它的地方，然后重试',
   'error.not-loaded': '高水位无法加载：请检查保存它的地方，然后重试',

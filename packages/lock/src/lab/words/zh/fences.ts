@@ -120,7 +120,7 @@ export const fences: AreaWords['experiments'] = {
       '有效期等于过期时间减去加锁耗时。',
       '还要减去时钟漂移的余量。',
     ],
-    elsewhere: ['RedLock：锁的有效时间（validity time）'],
+    elsewhere: ['Redlock：锁的有效时间（validity time）'],
     differs:
       '这次运行用的是本库的锁，它还会让等待者排队、自动续期并发放 fencing token。单纯的 `SET NX PX` 没有这些功能。',
     topics: [{ name: '锁的有效期', also: ['有效时间', '网络延迟'] }],

@@ -12,12 +12,12 @@ export const form: Sentences = {
   'choice.del': 'SET NX PX，用 DEL 解锁',
   'choice.compare-and-delete': 'SET NX PX，先比较再删除',
   'choice.synchronized': 'synchronized，只在进程内互斥',
-  'choice.redlock': 'RedLock',
+  'choice.redlock': 'Redlock',
 
   'setting.nodes': '应用数',
   'setting.store': '锁的存储',
   'against.redisson': 'Redis 7.0（哨兵模式）',
-  'setting.masters': 'Redis 主节点（2 个起为 RedLock）',
+  'setting.masters': 'Redis 主节点（2 个起为 Redlock）',
   'setting.members': '集群的服务器数',
   'setting.hasReplica': 'Redis 从节点',
   'setting.masterAnswerMs': '等待每个主节点',
@@ -75,5 +75,5 @@ export const form: Sentences = {
   'safeguard.found no replica': '从节点没有确认，客户端放弃了这把锁',
   'safeguard.aborted a failover':
     '哨兵找不到可以提升的从节点，要等两倍的 failover-timeout 才会重试',
-  'safeguard.had no validity left': 'RedLock 的有效期已耗尽，客户端放弃了这把锁',
+  'safeguard.had no validity left': 'Redlock 的有效期已耗尽，客户端放弃了这把锁',
 }

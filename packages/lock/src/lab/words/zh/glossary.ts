@@ -10,7 +10,7 @@ export const glossary: Readonly<Record<string, GlossaryEntry>> = {
     text: '监控 Redis 主节点的一组进程，主节点故障时把从节点提升为主节点。',
   },
   Redlock: {
-    word: 'RedLock',
+    word: 'Redlock',
     text: '在过半的独立 Redis 节点上设置了键，且耗时小于过期时间，才算持有的锁。',
   },
   session: {

@@ -55,20 +55,20 @@ export const kinds: AreaWords['experiments'] = {
     topics: [{ name: 'etcd 分布式锁' }],
   },
   'lock-kinds-redlock': {
-    title: 'RedLock：崩溃后无需选举',
+    title: 'Redlock：崩溃后无需选举',
     summary: '三个独立节点中的一个崩溃。',
     steps: {
-      lock: { text: '{n1} 在三个独立节点上获得了 [RedLock|Redlock]。' },
+      lock: { text: '{n1} 在三个独立节点上获得了 [Redlock]。' },
       crash: { text: '{server} 崩溃，其余两个节点仍然过半。' },
       next: { text: '{n2} 等到 {n1} 解锁后才获得锁。节点之间从不通信，安全性依赖各自的时钟。' },
       verdict: {
         text: '点击“在实验室中打开”，再选择“对比”，可以看到同样的业务在另外三种锁上的消息数和延迟。',
       },
     },
-    remember: ['RedLock 没有 Leader，不需要选举。', '允许少数节点故障。', '它的安全性依赖时钟。'],
+    remember: ['Redlock 没有 Leader，不需要选举。', '允许少数节点故障。', '它的安全性依赖时钟。'],
     elsewhere: ['Redisson：`RedissonRedLock`（已弃用）'],
-    differs: '这次运行用的是本库的 RedLock。标准算法没有队列、通知和 fencing token。',
-    topics: [{ name: 'RedLock 的可用性' }],
+    differs: '这次运行用的是本库的 Redlock。标准算法没有队列、通知和 fencing token。',
+    topics: [{ name: 'Redlock 的可用性' }],
   },
   'lock-kinds-replica': {
     title: 'Redis 主从：最快，但不保证互斥',

@@ -3,11 +3,11 @@ import type { AreaWords } from '@lockstep/sim'
 /** Locks in several Redis servers, and the times that they rest on. */
 export const redlock: AreaWords['experiments'] = {
   'lock-redlock': {
-    title: 'RedLock：过半的独立 Redis 节点',
+    title: 'Redlock：过半的独立 Redis 节点',
     summary: '过半节点同意才算加锁成功，因此允许一个节点崩溃。',
     steps: {
       start: {
-        text: '单个 Redis 是单点，主从切换又可能丢锁。[RedLock|Redlock] 改用多个相互独立的主节点：通常是五个，这里是三个。',
+        text: '单个 Redis 是单点，主从切换又可能丢锁。[Redlock] 改用多个相互独立的主节点：通常是五个，这里是三个。',
       },
       ask: {
         text: '{n1} 记下当前时间，向每个主节点发送同样的 `SET key value NX PX 400`。它对每个节点只等很短的时间，以免被宕机的节点拖住。',
@@ -36,28 +36,28 @@ export const redlock: AreaWords['experiments'] = {
       '加锁失败时向所有节点解锁，随机等待后重试。',
     ],
     elsewhere: ['Redisson：`RedissonRedLock`（已弃用）'],
-    differs: '它的 RedLock 还会让等待者排队并通知它们，自动续期，并发放 fencing token。',
+    differs: '它的 Redlock 还会让等待者排队并通知它们，自动续期，并发放 fencing token。',
     mistakes: [
       {
-        belief: 'RedLock 就是 Redis Cluster 上的锁。',
-        truth: 'Cluster 中一个键只属于一个主节点；RedLock 在多个不组成集群的主节点上设置同一个键。',
+        belief: 'Redlock 就是 Redis Cluster 上的锁。',
+        truth: 'Cluster 中一个键只属于一个主节点；Redlock 在多个不组成集群的主节点上设置同一个键。',
         step: 'ask',
         source: 'Redis 文档《Distributed Locks with Redis》：The Redlock Algorithm 一节',
       },
       {
-        belief: 'RedLock 会因为异步复制而丢锁。',
+        belief: 'Redlock 会因为异步复制而丢锁。',
         truth: '它的节点之间没有复制。它的风险是时钟跳变、进程停顿，以及节点重启后丢失键。',
         step: 'crash',
         source: 'Redis 文档《Distributed Locks with Redis》：The Redlock Algorithm 一节',
       },
     ],
-    topics: [{ name: 'RedLock', also: ['红锁', 'Redlock 算法'], step: 'lock', isOnMap: true }],
+    topics: [{ name: 'Redlock', also: ['红锁', 'Redlock 算法'], step: 'lock', isOnMap: true }],
   },
   'lock-redlock-early': {
-    title: 'RedLock：节点重启后丢失了键',
+    title: 'Redlock：节点重启后丢失了键',
     summary: '节点崩溃后忘记了锁，又立即把它授予别人。',
     steps: {
-      start: { text: '{n1} 连不上 {r3}。对 [RedLock|Redlock] 来说，另外两个节点就够了。' },
+      start: { text: '{n1} 连不上 {r3}。对 [Redlock] 来说，另外两个节点就够了。' },
       lock: { text: '{n1} 通过 {r1} 和 {r2} 获得了[锁|lock]。' },
       crash: { text: '{r2} 崩溃后重启。它的键只保存在内存中。' },
       ask: {
@@ -77,13 +77,13 @@ export const redlock: AreaWords['experiments'] = {
       '丢失数据的重启破坏了这个前提。',
       '要么每次写入都刷盘，要么延迟重启。',
     ],
-    elsewhere: ['Redis 文档：RedLock 的崩溃恢复与 fsync'],
+    elsewhere: ['Redis 文档：Redlock 的崩溃恢复与 fsync'],
     differs:
-      '这次运行用的是本库的 RedLock。标准算法没有队列、通知和 fencing token，延迟重启也要由运维来保证。',
-    topics: [{ name: 'RedLock 与节点重启' }],
+      '这次运行用的是本库的 Redlock。标准算法没有队列、通知和 fencing token，延迟重启也要由运维来保证。',
+    topics: [{ name: 'Redlock 与节点重启' }],
   },
   'lock-redlock-late': {
-    title: '延迟重启：RedLock 等旧锁过期',
+    title: '延迟重启：Redlock 等旧锁过期',
     summary: '丢失数据的节点等所有旧锁过期后才授予新锁。',
     steps: {
       crash: { text: '{r2} 崩溃，忘记了 {n1} 的键。' },
@@ -104,11 +104,11 @@ export const redlock: AreaWords['experiments'] = {
     ],
     elsewhere: ['Redis 文档：delayed restarts'],
     differs:
-      '这次运行用的是本库的 RedLock。标准算法没有队列、通知和 fencing token，延迟重启也要由运维来保证。',
+      '这次运行用的是本库的 Redlock。标准算法没有队列、通知和 fencing token，延迟重启也要由运维来保证。',
     topics: [{ name: '延迟重启' }],
   },
   'lock-redlock-clock': {
-    title: '时钟漂移：RedLock 依赖时钟',
+    title: '时钟漂移：Redlock 依赖时钟',
     summary: '时钟向前跳变，键提前过期，座位被重复售出。',
     steps: {
       lock: {
@@ -116,14 +116,14 @@ export const redlock: AreaWords['experiments'] = {
       },
       jump: { text: '{r2} 的时钟向前跳了 {knob.jump} ms。Redis 是按墙上时钟让键过期的。' },
       second: {
-        text: '{r2} 和 {r3} 把锁授予了 {n2}。[RedLock|Redlock] 的规则一条也没有违反，却出现了两个持有者。',
+        text: '{r2} 和 {r3} 把锁授予了 {n2}。[Redlock] 的规则一条也没有违反，却出现了两个持有者。',
         ask: '两个应用的写入，数据库都会接受吗？',
         answer: '写请求里没有任何信息能说明谁是较新的持有者。',
         choices: { yes: '会', no: '不会' },
       },
       verdict: { text: '两个应用读到了相同的已售数量，1 号座被售出了两次。' },
       objection: {
-        text: 'Martin Kleppmann 提出两点质疑。第一，RedLock 无法生成 [fencing token]：它的随机值不是递增的，数据库无从拒绝旧的持有者。第二，它的安全性依赖于时钟误差、进程停顿和网络延迟都有上限。',
+        text: 'Martin Kleppmann 提出两点质疑。第一，Redlock 无法生成 [fencing token]：它的随机值不是递增的，数据库无从拒绝旧的持有者。第二，它的安全性依赖于时钟误差、进程停顿和网络延迟都有上限。',
       },
       reply: {
         text: '作者 antirez 回应：唯一的随机值同样可用，先把它写进数据行，更新时再检查它没有变（CAS）。时钟跳变可以靠运维避免，加锁期间的延迟会被耗时检查发现；至于加锁之后的停顿，任何会过期的锁都无能为力。',
@@ -134,18 +134,18 @@ export const redlock: AreaWords['experiments'] = {
       small: '{knob.jump} ms 的跳变不足以让 {r2} 上的键过期。{n2} 得不到过半节点，只能等待。',
     },
     remember: [
-      'RedLock 假设时钟漂移远小于过期时间。',
+      'Redlock 假设时钟漂移远小于过期时间。',
       '一个节点的时钟跳变就可能产生两个持有者。',
-      'RedLock 没有 fencing token，被保护的资源必须自己校验。',
+      'Redlock 没有 fencing token，被保护的资源必须自己校验。',
     ],
     elsewhere: [
       'Martin Kleppmann：《How to do distributed locking》',
       'antirez：《Is Redlock safe?》',
     ],
-    differs: '它的 RedLock 额外发放 fencing token，数据库可以据此拒绝前一个持有者的写入。',
+    differs: '它的 Redlock 额外发放 fencing token，数据库可以据此拒绝前一个持有者的写入。',
     topics: [
       { name: '时钟漂移', also: ['时钟跳变', '时钟跳跃'], step: 'jump' },
-      { name: 'RedLock 之争', also: ['Kleppmann', 'antirez', 'RedLock 安全吗'], step: 'objection' },
+      { name: 'Redlock 之争', also: ['Kleppmann', 'antirez', 'Redlock 安全吗'], step: 'objection' },
     ],
   },
 }

@@ -104,11 +104,11 @@ export const sentences: Sentences = {
   'note-sold': '已售 {n}',
   'note-token': '令牌 {n}',
   'why-timeout': '别的程序占用锁的时间太长',
-  'why-unavailable': '锁的服务器没有及时回答',
+  'why-unavailable': '锁的服务器没有及时响应',
   'why-unsynced': '没有从节点确认这把锁',
   'why-unlock-failed': '解锁失败',
   'why-lost': '锁已经失去',
-  'why-database-silent': '数据库没有及时回答',
+  'why-database-silent': '数据库没有及时响应',
   'why-token-refused': '数据库拒绝了旧令牌',
   usage: '应输入：book ticket-stock|opera|ballet NODE，例如 book ticket-stock n1',
 }

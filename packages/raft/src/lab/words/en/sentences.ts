@@ -141,7 +141,7 @@ const marks: Sentences = {
   'refused-an-overload': '{@node} is overloaded, and refused a request',
   'refused-a-message': '{@node} refused a message: {reason}',
   'met-another-cluster':
-    '{@node} refuses {@from}, which belongs to another cluster or was told other founders; empty the disk that is wrong, or correct the list of nodes',
+    '{@node} refuses {@from}, which belongs to another cluster or was given other initial members; empty the disk that is wrong, or correct the list of nodes',
   'changed-the-limits': '{@node} writes the limits of its own settings into the log',
   'waits-for-an-upgrade':
     '{@node} waits for {@member}, which is down or runs an older version; upgrade it, or remove it',

@@ -12,13 +12,13 @@ const failures: Sentences & Record<`failed.${RefusalCode | ChangeRefusalCode}`, 
     '命令有 {bytes} 字节，日志最多接受 {max} 字节：请拆分命令，或在所有节点和客户端上调大 entryBytesMax',
   'failed.malformed': '请求无效：请改正，或确认客户端和节点是同一个版本',
   'failed.textbook': '这个 Raft 只支持 get 和 put',
-  'failed.dropped': '客户端已经有这条命令的回答：请作为新命令再次请求',
+  'failed.dropped': '客户端已经有这条命令的响应：请作为新命令再次请求',
   'failed.dropped-with-leader': 'Leader 正在把领导权转交给 {leader}：请再试一次',
-  'failed.timeout': '没有及时得到回答：请确认多数节点正在运行并且可以连接，然后再试',
+  'failed.timeout': '没有及时得到响应：请确认多数节点正在运行并且可以连接，然后再试',
   'failed.not-leader':
     '没有及时找到 Leader：请确认多数节点正在运行并且可以连接，然后再试，或多给一些时间',
   'failed.not-leader-with-leader':
-    '没有 Leader 及时回答，最后询问的节点说是 {leader}：请确认多数节点正在运行并且可以连接，然后再试',
+    '没有 Leader 及时响应，最后询问的节点说是 {leader}：请确认多数节点正在运行并且可以连接，然后再试',
   'failed.compacted': '这个版本号已被压缩，可以读取版本号 {from} 到 {to}',
   'failed.future-revision': '这个版本号还不存在，可以读取版本号 {from} 到 {to}',
   'failed.empty-key': '需要一个键',
@@ -35,7 +35,7 @@ const failures: Sentences & Record<`failed.${RefusalCode | ChangeRefusalCode}`, 
   'failed.too-many-keys': '事务要查看的键太多：请使用更小的范围，最多为 {max}',
   'failed.too-many-removals': '一次删除的键太多：请按更小的范围删除，最多为 {max}',
   'failed.lease-full': '这个租约的键太多：请分散到几个租约，最多为 {max}',
-  'failed.too-large': '回答太大：请一次少读一些，最多为 {max} 字节',
+  'failed.too-large': '响应太大：请一次少读一些，最多为 {max} 字节',
   'failed.change-under-way': '另一次变更尚未完成，请稍后再试',
   'failed.own-term-not-committed': '新的 Leader 还没有提交任何条目，请稍后再试',
   'failed.no-steps': '变更没有内容，请至少给出一步',
@@ -63,7 +63,7 @@ export const translations: Sentences = {
   'glyph.square': 'AppendEntries 或它的应答',
   'glyph.dot': '心跳，或确认 Leader 是否仍在领导',
   'glyph.diamond': 'InstallSnapshot 或它的应答',
-  'glyph.chevron': '客户端的请求或回答',
+  'glyph.chevron': '客户端的请求或响应',
   'legend.around':
     'Follower 周围的圆弧是选举计时，Leader 周围的圆弧是到下一次心跳的时间。节点下方的条形是它的日志：末尾、已落盘、已提交、已应用。',
 
@@ -134,17 +134,17 @@ export const translations: Sentences = {
   'flaw.no-log-match': 'Follower 不检查前一个条目的任期就接受新条目（§5.3，日志匹配）。',
   'flaw.truncate-always': 'Follower 每次追加后都删除后面的日志，即使没有冲突（§5.3）。',
   'flaw.commit-older-term': 'Leader 通过统计副本数来提交旧任期的条目（§5.4.2，图 8）。',
-  'flaw.apply-twice': '会话中已有回答，节点仍再次执行重复的操作（博士论文 §6.3）。',
-  'flaw.stale-read': '自认为是 Leader 的节点直接用自己的状态回答读取（§8）。',
+  'flaw.apply-twice': '会话中已有响应，节点仍再次执行重复的操作（博士论文 §6.3）。',
+  'flaw.stale-read': '自认为是 Leader 的节点直接用自己的状态响应读请求（§8）。',
   'flaw.stale-read-index':
-    'Leader 按自己的提交位置回答读取，不向多数节点确认自己仍是 Leader（博士论文 §6.4）。',
+    'Leader 按自己的提交位置响应读请求，不向多数节点确认自己仍是 Leader（博士论文 §6.4）。',
   'flaw.read-before-own-commit':
-    '新的 Leader 还不知道以前任期提交了哪些条目，就回答读取（博士论文 §6.4）。',
+    '新的 Leader 还不知道以前任期提交了哪些条目，就响应读请求（博士论文 §6.4）。',
   'flaw.lease-with-drift': 'Leader 把时钟漂移算反了方向，相信租约的时间过长（博士论文 §6.4.1）。',
   'flaw.forget-under-lease':
     'Follower 已向 Leader 承诺租约，却在连接一断开时就投票给别的节点（博士论文 §6.4.1）。',
   'flaw.forwarded-read-before-applied':
-    'Follower 还没有应用 Leader 为这次读取指明的条目，就回答读取（博士论文 §6.4）。',
+    'Follower 还没有应用 Leader 为这次读取指明的条目，就响应读请求（博士论文 §6.4）。',
   'flaw.change-before-settled':
     '前一次成员变更还没有提交，Leader 就开始新的变更（博士论文 §4.1）。',
   'flaw.change-before-own-commit':
@@ -163,7 +163,7 @@ export const translations: Sentences = {
     '快照保存了键却没有保存租约，因此从快照启动的节点永远不会结束租约（§7）。',
   'flaw.lease-never-ends': '没有节点会结束租约，因此带租约的键永远存在（etcd，租约 API）。',
   'flaw.watch-never-ends':
-    '只要没有事件，节点就不回答监听者，因此监听者无法知道监听是否还有效（etcd，监听 API：进度）。',
+    '只要没有事件，节点就不响应监听者，因此监听者无法知道监听是否还有效（etcd，监听 API：进度）。',
   'flaw.watch-skips-a-revision':
     '监听者分几次收到变化时，被告知从最新的版本号之后继续（etcd 监听 API：不允许遗漏）。',
   'flaw.txn-not-atomic':
@@ -180,9 +180,9 @@ export const translations: Sentences = {
   'members.add-again': '{node} 已有投票权。',
   'members.remove': '{node} 已不是成员，并已结束。它的磁盘保留不变。',
   'members.refused': '{why}。{state}',
-  'members.unknown': '没有回答说明成员是否已经变更或仍会变更，再次请求之前请先查询成员。',
+  'members.unknown': '没有响应说明成员是否已经变更或仍会变更，再次请求之前请先查询成员。',
   'unknown.timeout':
-    '没有及时得到回答，命令可能已经执行，也可能还会执行：再次请求之前请先读取，或多等一会儿',
+    '没有及时得到响应，命令可能已经执行，也可能还会执行：再次请求之前请先读取，或多等一会儿',
   'unknown.session-expired': '会话已过期，命令的较早副本可能已经执行：再次请求之前请先读取',
   ...failures,
 }

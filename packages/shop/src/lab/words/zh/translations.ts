@@ -64,7 +64,7 @@ export const translations: Sentences = {
   'choice.lock.plain-redis': 'Redis，固定 TTL',
   'choice.lock.redis': 'Redis，看门狗，刷盘',
   'choice.lock.sentinel': 'Redis 哨兵',
-  'choice.lock.redlock': 'RedLock',
+  'choice.lock.redlock': 'Redlock',
   'choice.lock.zookeeper': 'ZooKeeper',
   'choice.lock.etcd': 'etcd',
   'setting.fence': '防护令牌（fencing token）',
