@@ -50,7 +50,11 @@ export function addExplore(program: Command): void {
       'Searches a lab for a violation: all runs within small bounds, and its swarm beyond them.',
     )
     .argument('<lab>', "a lab that 'lockstep list' shows, or a file such as ./my-lab.ts")
-    .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
+    .option(
+      '--flaw <name>',
+      "break a rule on purpose (see 'lockstep list --flaws'); may be given more than once",
+      repeated,
+    )
     .option(
       '--search <name>',
       "only this one of the lab's searches; may be given more than once",

@@ -1,28 +1,48 @@
 import type { Command } from 'commander'
-import { labs, tracedAreas } from '@lockstep/playground/areas'
+import { labNamed, labs, tracedAreas } from '@lockstep/playground/areas'
 import { experimentCards, wordsIn } from '@lockstep/playground/experiments'
 import { LessonSearch } from '@lockstep/playground/search'
+import type { Verdict } from '@lockstep/process'
+import type { Lab } from '@lockstep/sim'
 import { withDeprecatedFields } from './deprecated.ts'
 import { printDiagnostic, printJson, printLine, printTable, table } from './terminal/output.ts'
+import { UsageError } from './terminal/usage.ts'
 
 export function addList(program: Command): void {
   program
     .command('list')
-    .description(
-      'Lists the labs with their flaws, and the experiments. With a term, searches the lessons.',
-    )
+    .description('Lists the labs and their lessons. With a term, searches the lessons.')
     .argument('[term...]', 'a topic in English or Chinese; the exit code is 1 if no lesson has it')
+    .option('--flaws [lab]', 'list the deliberate bugs that --flaw takes, of one lab or of all')
     .option('--json', 'print one JSON document')
-    .addHelpText('after', '\nExamples:\n  lockstep list --json\n  lockstep list two-phase commit')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  lockstep list --json\n  lockstep list --flaws raft\n  lockstep list two-phase commit',
+    )
     .action(list)
 }
 
 const hitsMax = 10
 
-function list(term: readonly string[], { json = false }: { readonly json?: boolean }): void {
-  if (term.length > 0) search(term.join(' '), json)
+const expectations: Readonly<Record<Verdict['is'], string>> = {
+  holds: 'safe',
+  violated: 'violation',
+  unknown: 'undecided',
+}
+
+interface ListOptions {
+  readonly json?: boolean
+  /** A lab's name, or `true` for all labs. */
+  readonly flaws?: string | true
+}
+
+function list(term: readonly string[], { json = false, flaws }: ListOptions): void {
+  if (flaws !== undefined && term.length > 0)
+    throw new UsageError('--flaws takes no search term. Name one lab after it, as in --flaws raft.')
+  if (flaws !== undefined) listFlaws(labsFor(flaws), json)
+  else if (term.length > 0) search(term.join(' '), json)
   else if (json) printJson(catalogue())
-  else for (const line of lines()) printLine(line)
+  else listLessons()
 }
 
 /** Prints the best lessons for a term, in Chinese if the term is. Steps count from 1, as on the page. */
@@ -66,44 +86,49 @@ function catalogue(): unknown {
   }
 }
 
-function lines(): string[] {
-  return [...simulated(), ...traced()]
+function listLessons(): void {
+  for (const { name, title, experiments, words } of labs) {
+    const rows = experiments.map(({ id, expect }) => [
+      id,
+      words.en.experiments[id]?.title ?? id,
+      `expected: ${expectations[expect.is]}`,
+    ])
+    printSection(`${title} (lab ${name})`, rows)
+  }
+  for (const { title, experiments, words } of tracedAreas) {
+    const rows = experiments.map(({ id, group }) => [
+      id,
+      words.en.experiments[id]?.title ?? id,
+      group,
+    ])
+    printSection(title, rows)
+  }
+  printLine("'lockstep run <lesson>' runs a lesson.")
+  printLine("'lockstep list --flaws [lab]' lists the deliberate bugs that you can switch on.")
 }
 
-function traced(): string[] {
-  return tracedAreas.flatMap(({ name, title, experiments, words }) => [
-    '',
-    `${title} (traced area ${name})`,
-    '',
-    '  Experiments, for: lockstep run <experiment>',
-    ...indented(
-      experiments.map((experiment) => [
-        experiment.id,
-        words.en.experiments[experiment.id]?.title ?? '',
-        experiment.group,
-      ]),
-    ),
-  ])
+function listFlaws(chosen: readonly Lab[], isJson: boolean): void {
+  if (isJson) {
+    printJson({ labs: chosen.map(({ name, title, flaws }) => ({ name, title, flaws })) })
+    return
+  }
+  for (const lab of chosen) {
+    const rows = lab.flaws.map(({ name, text }) => [name, text])
+    printSection(`${lab.title} (lab ${lab.name})`, rows)
+  }
+  printLine("'lockstep swarm <lab> --flaw <name>' searches for a run that exposes a flaw.")
 }
 
-function simulated(): string[] {
-  return labs.flatMap((lab) => [
-    `${lab.title} (lab ${lab.name})`,
-    '',
-    '  Experiments, for: lockstep run <experiment>',
-    ...indented(
-      lab.experiments.map(({ id, expect }) => [
-        id,
-        lab.words.en.experiments[id]?.title ?? id,
-        `must be: ${expect.is}`,
-      ]),
-    ),
-    '',
-    '  Flaws, for: lockstep swarm <lab> --flaw <name>',
-    ...indented(lab.flaws.map(({ name, text }) => [name, text])),
-  ])
+function labsFor(name: string | true): readonly Lab[] {
+  try {
+    return name === true ? labs : [labNamed(name)]
+  } catch (error) {
+    throw error instanceof RangeError ? new UsageError(error.message) : error
+  }
 }
 
-function indented(rows: readonly (readonly string[])[]): string[] {
-  return table(rows).map((line) => `    ${line}`)
+function printSection(heading: string, rows: readonly (readonly string[])[]): void {
+  printLine(heading)
+  for (const line of table(rows)) printLine(`    ${line}`)
+  printLine('')
 }

@@ -36,7 +36,11 @@ export function withScenarioFlags(command: Command): Command {
       .option('--new', "start from a blank experiment; the target is a lab's name or file")
       .option('--lab <file>', 'the file of your own lab, if the target belongs to it')
       .option('--seed <number>', 'run it under another seed', seed)
-      .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
+      .option(
+        '--flaw <name>',
+        "break a rule on purpose (see 'lockstep list --flaws'); may be given more than once",
+        repeated,
+      )
       .option('--failure <name>', "replace its faults with one of the lab's named failures")
       // Each setting reads the text as its own type.
       .addOption(setOption((text) => text))

@@ -43,7 +43,11 @@ export function withSwarmFlags(command: Command, runs: number): Command {
     .argument('<lab>', "a lab that 'lockstep list' shows, or a file such as ./my-lab.ts")
     .option('--runs <number>', 'how many runs', integerBetween(1, 2 ** 32), runs)
     .option('--seed <number>', 'the first seed', seed, 0)
-    .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
+    .option(
+      '--flaw <name>',
+      "break a rule on purpose (see 'lockstep list --flaws'); may be given more than once",
+      repeated,
+    )
     .option('--fault <kind>', 'add a kind of fault; may be given more than once', faultKind)
     .option(
       '--nodes <number>',

@@ -48,7 +48,11 @@ export function addDesigns(program: Command): void {
       "the parts to combine, such as stock,lock, or 'all', or 'design' for the named designs; the default depends on the lab",
     )
     .addOption(setOption((text) => text))
-    .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
+    .option(
+      '--flaw <name>',
+      "break a rule on purpose (see 'lockstep list --flaws'); may be given more than once",
+      repeated,
+    )
     .option('--seed <number>', 'the first seed', seed)
     .option(
       '--seeds <number>',

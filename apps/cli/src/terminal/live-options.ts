@@ -16,7 +16,11 @@ export interface LiveFlags {
 export function withLiveFlags(command: Command): Command {
   return command
     .addOption(secretFileOption())
-    .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
+    .option(
+      '--flaw <name>',
+      "break a rule on purpose (see 'lockstep list --flaws'); may be given more than once",
+      repeated,
+    )
     .addOption(setOption())
     .addOption(
       new Option('--log-level <level>', 'the minimum level of log lines')

@@ -103,7 +103,7 @@ test('list names every experiment and every flaw, also as JSON', async () => {
     ...experiments.map(({ id }) => id),
     ...labs.flatMap(({ flaws }) => flaws.map(({ name }) => name)),
   ]
-  const { stdout } = await lockstep(['list'])
+  const stdout = (await lockstep(['list'])).stdout + (await lockstep(['list', '--flaws'])).stdout
   const json = (await lockstep(['list', '--json'])).stdout
   JSON.parse(json)
   for (const name of names) {
