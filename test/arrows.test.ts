@@ -17,7 +17,8 @@ import { type Room, read, roomsIn } from './sources.ts'
  *
  * The general rooms stand here by name, and know no area. Every other package is an area. It may import
  * what its manifest names, and only its lab may import a world. Its entry point for Node may import those
- * of other areas, and the host, which has the write-ahead log. Apps import what their manifests name.
+ * of other areas, and the host, which has the write-ahead log. Apps, and the shared test code, import what
+ * their manifests name.
  */
 const general: Readonly<Record<string, readonly string[]>> = {
   process: [],
@@ -56,8 +57,8 @@ const within: Readonly<Record<string, Readonly<Record<string, readonly string[]>
   },
 }
 
-const isArea = ({ name, folder }: Room): boolean =>
-  folder.startsWith('packages/') && general[name] === undefined
+const isApp = (folder: string): boolean => /^apps\/|^packages\/testing$/.test(folder)
+const isArea = ({ name, folder }: Room): boolean => !isApp(folder) && general[name] === undefined
 const labOf = (room: string): string => `the lab of ${room}`
 const nodePartOf = (room: string): string => `the Node part of ${room}`
 
@@ -90,7 +91,7 @@ function layersOf(rooms: readonly Room[]): readonly Layer[] {
     const rest: Layer = {
       name,
       holds: [`${folder}/src/**`, `@lockstep/${name}`, `@lockstep/${name}/**`],
-      may: [...parts, ...ofCheckout, ...(folder.startsWith('apps/') ? ofApps(dependencies) : area)],
+      may: [...parts, ...ofCheckout, ...(isApp(folder) ? ofApps(dependencies) : area)],
     }
     const lab: Layer = {
       name: labOf(name),

@@ -5,7 +5,7 @@ import { startRaft } from '@lockstep/raft/node'
 import { freePorts, temporaryDirectory } from '@lockstep/servers'
 import { startZab } from '@lockstep/zab/node'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { Counter } from './counter.ts'
+import { Counter } from '../packages/testing/src/counter.ts'
 
 const twins = [
   {

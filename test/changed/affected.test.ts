@@ -29,8 +29,7 @@ test('what only tests and labs depend on counts too', () => {
 test.each([
   ['docs/ids.md', 'packages/idgen'],
   ['docs/histories.md', 'apps/cli'],
-  ['packages/idgen/test/virtual-time.ts', 'packages/drivers'],
-  ['apps/cli/src/main.ts', 'apps/bench'],
+  ['packages/testing/src/virtual-time.ts', 'packages/drivers'],
 ])('a change to %s affects %s, which reads or runs it', (file, folder) => {
   expect(affectedBy([file], workspaces()).folders).toContain(folder)
 })

@@ -30,7 +30,7 @@ export const etcdPrograms: Readonly<Record<'etcd' | 'lockstep', Command>> = {
     file: process.execPath,
     arguments: [
       '--conditions=@lockstep/source',
-      fileURLToPath(new URL('../../cli/src/main.ts', import.meta.url)),
+      fileURLToPath(import.meta.resolve('@lockstep/cli/src/main.ts')),
       'etcd',
     ],
   },

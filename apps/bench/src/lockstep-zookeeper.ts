@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { freePorts, ServerProcess, temporaryDirectory } from '@lockstep/servers'
 import { ZooKeeperClients, type ZooKeeperStore } from './zookeeper-store.ts'
 
-const command = fileURLToPath(new URL('../../cli/bin/lockstep.js', import.meta.url))
+const command = fileURLToPath(import.meta.resolve('@lockstep/cli/bin/lockstep.js'))
 
 /** Runs `lockstep zookeeper` in a process of its own. */
 export function launchZooKeeper(...args: readonly string[]): ServerProcess {

@@ -1,7 +1,7 @@
 import { fc, test } from '@fast-check/vitest'
 import { encodeLink } from '@lockstep/sim'
+import { pasting } from '@lockstep/testing/pasting'
 import { expect } from 'vitest'
-import { pasting } from '../../playground/test/page/pasted.ts'
 import { resolveTarget } from '../src/target.ts'
 
 const { scenario } = await resolveTarget('raft-election', undefined)

@@ -1,7 +1,7 @@
 import type { Build, NodeId } from '@lockstep/process'
 import type { Lab } from '@lockstep/sim'
+import { counterClient, counterLab } from '@lockstep/testing/counter-lab'
 import { liveScenario, serversOf } from '../src/live-scenario.ts'
-import { counterClient, counterLab } from '../../sim/test/counter-lab.ts'
 
 const countOf = (view: unknown): number => (view as { readonly count: number }).count
 

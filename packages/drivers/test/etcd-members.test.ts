@@ -1,5 +1,5 @@
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { describe, expect, test } from 'vitest'
-import { VirtualTime } from '../../idgen/test/virtual-time.ts'
 import { etcdDriver, type EtcdOptions } from '../src/index.ts'
 
 const failing = (code: string) => () =>

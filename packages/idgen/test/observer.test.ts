@@ -1,9 +1,9 @@
 import type { Tracer } from '@lockstep/process/observe'
+import { RecordingObserver } from '@lockstep/testing/recording-observer'
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { expect, test } from 'vitest'
-import { RecordingObserver } from '../../process/test/observe/recording-observer.ts'
 import { LeafSegments, LeasedSnowflake, UuidV7 } from '../src/index.ts'
 import { SimStore } from './segment/sim-store.ts'
-import { VirtualTime } from './virtual-time.ts'
 import { SimLeases } from './worker/sim-leases.ts'
 
 function worldOf() {

@@ -1,4 +1,5 @@
 import type { InterruptibleClock, SleepOptions } from '@lockstep/process'
+import { settled } from '@lockstep/testing/settled'
 
 interface Sleeper {
   readonly dueMs: number
@@ -60,9 +61,4 @@ export class TestClock implements InterruptibleClock {
   step(ms: number): void {
     this.#offsetMs += ms
   }
-}
-
-/** Lets all woken code run until it waits again. */
-export function settled(): Promise<void> {
-  return new Promise((resolve) => setImmediate(resolve))
 }

@@ -1,5 +1,5 @@
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { expect } from 'vitest'
-import { VirtualTime } from '../../idgen/test/virtual-time.ts'
 import type { LockStore } from '../src/core/lock-store.ts'
 import { StoredLocks } from '../src/core/stored-locks.ts'
 import { type LockBench, silent } from './lock-suite.ts'

@@ -1,12 +1,12 @@
 import type { Process } from '@lockstep/process'
 import { run } from '@lockstep/sim'
+import { Peer } from '@lockstep/testing/maelstrom/peer'
 import { settingsOf, type TestOptions } from '../src/options.ts'
 import type { Packet } from '../src/protocol/message.ts'
 import { labOf } from '../src/run/lab.ts'
 import { NodeProcess, outputTimer } from '../src/run/node-process.ts'
 import { TestState } from '../src/run/test-state.ts'
 import { type Call, callsOf } from '../src/workloads/calls.ts'
-import { Peer } from './nodes/peer.ts'
 
 export interface VirtualRun {
   readonly state: TestState

@@ -1,10 +1,10 @@
 import { test } from '@fast-check/vitest'
 import { type Message, messageLevelsMax } from '@lockstep/process'
 import { run } from '@lockstep/sim'
+import { counterLab } from '@lockstep/testing/counter-lab'
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import { decodedCopy, encodedBytesMax } from '../src/encoding.ts'
-import { counterLab } from './counter-lab.ts'
 import { runTo, toyWorld } from './toy-world.ts'
 
 function nested(depth: number): unknown {

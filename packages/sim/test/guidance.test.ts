@@ -1,9 +1,9 @@
 import { test } from '@fast-check/vitest'
 import { parseScenario, type Run, run, swarm, writeOut } from '@lockstep/sim'
+import { counterLab } from '@lockstep/testing/counter-lab'
 import fc from 'fast-check'
 import { expect } from 'vitest'
 import { Guidance } from '../src/guidance.ts'
-import { counterLab } from './counter-lab.ts'
 
 const seeds = fc.nat(2 ** 31)
 const idle = { ...counterLab.scenario, work: { script: [], timeoutMs: 1 }, healMs: 1 }

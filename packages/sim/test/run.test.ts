@@ -1,9 +1,9 @@
 import { test } from '@fast-check/vitest'
 import type { Build, TimedFault } from '@lockstep/process'
 import { execute, type Run, run, writeOut } from '@lockstep/sim'
+import { counterLab } from '@lockstep/testing/counter-lab'
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
-import { counterLab } from './counter-lab.ts'
 
 type CounterScenario = typeof counterLab.scenario
 const seeds = fc.integer({ min: 0, max: 0xffff_ffff })

@@ -9,11 +9,11 @@ import {
   ScenarioError,
   writeOut,
 } from '@lockstep/sim'
+import { counterLab } from '@lockstep/testing/counter-lab'
 import { base64urlnopad } from '@scure/base'
 import fc from 'fast-check'
 import { deflateSync } from 'fflate'
 import { describe, expect } from 'vitest'
-import { counterLab } from './counter-lab.ts'
 import { faultKinds } from '../src/scenario.ts'
 
 const lab: Lab = counterLab

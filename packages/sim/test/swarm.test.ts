@@ -10,11 +10,11 @@ import {
 } from '@lockstep/sim'
 import { labCases } from '@lockstep/sim/testing'
 import type { TimedFault } from '@lockstep/process'
+import { counterLab } from '@lockstep/testing/counter-lab'
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import { drawFaults } from '../src/swarm-profile.ts'
 import { seededDraw } from '../src/write-out.ts'
-import { counterLab } from './counter-lab.ts'
 
 const flawed = { ...counterLab.scenario, flaws: ['answer-early'] }
 

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { inDirectory, startServer } from '@lockstep/servers'
 
@@ -10,7 +10,7 @@ interface SpeedOptions {
   readonly rounds: number
 }
 
-const command = join(import.meta.dirname, '../../../cli/bin/lockstep.js')
+const command = fileURLToPath(import.meta.resolve('@lockstep/cli/bin/lockstep.js'))
 const run = promisify(execFile)
 
 /** Runs a search with one thread, always on the same core. */

@@ -29,7 +29,7 @@ const programs: Readonly<Record<'zookeeper' | 'lockstep', Command>> = {
     file: process.execPath,
     arguments: [
       '--conditions=@lockstep/source',
-      fileURLToPath(new URL('../../../cli/src/main.ts', import.meta.url)),
+      fileURLToPath(import.meta.resolve('@lockstep/cli/src/main.ts')),
       'zookeeper',
     ],
   },

@@ -28,7 +28,7 @@ test('the session of the manual prints what it says, and its page draws the cycl
 
 test("the manual's own model judges the input", async () => {
   await inDirectory(async (cwd) => {
-    const source = new URL('../../../../packages/check/src/index.ts', import.meta.url)
+    const source = new URL(import.meta.resolve('@lockstep/check'))
     await writeFile(join(cwd, 'queue.mjs'), model.replace('@lockstep/check', source.href))
     const input = ['enqueue', 'dequeue']
       .map((f) => `{:type :invoke :f :${f} :value 1} {:type :ok :value 1}`)

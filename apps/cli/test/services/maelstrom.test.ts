@@ -1,12 +1,13 @@
 import { once } from 'node:events'
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { temporaryDirectory } from '@lockstep/servers'
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { NodeLogs } from '../../src/maelstrom/node-logs.ts'
 import { lockstep, startLockstep } from '../command.ts'
 
-const main = join(import.meta.dirname, '../../../../packages/maelstrom/test/nodes/main.ts')
+const main = fileURLToPath(import.meta.resolve('@lockstep/testing/maelstrom/main'))
 const directory = await temporaryDirectory('lockstep-maelstrom-')
 const cwd = directory.path
 afterAll(() => directory.remove())

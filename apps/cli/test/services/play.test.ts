@@ -1,6 +1,6 @@
 import { inDirectory } from '@lockstep/servers'
+import { Visitor } from '@lockstep/testing/visitor'
 import { expect, onTestFinished, test } from 'vitest'
-import { Visitor } from '../../../playground/test/services/visitor.ts'
 import { lockstep, startLockstep } from '../command.ts'
 import { processesWith } from './processes.ts'
 

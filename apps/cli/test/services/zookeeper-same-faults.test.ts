@@ -1,12 +1,7 @@
 /** Three servers of `lockstep zookeeper` meet the same faults as three of ZooKeeper, and must give the same answers. */
 import { hasServer, startZooKeepers } from '@lockstep/servers'
+import { exchange, op, type Session, WireClient } from '@lockstep/testing/zookeeper-client'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import {
-  exchange,
-  op,
-  type Session,
-  WireClient,
-} from '../../../../packages/zab/test/zookeeper/wire-client.ts'
 import { patiently, startEnsemble } from '../zookeeper/ensemble.ts'
 
 interface Server {

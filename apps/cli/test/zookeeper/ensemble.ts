@@ -1,9 +1,9 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { freePorts, temporaryDirectory } from '@lockstep/servers'
+import { exchange } from '@lockstep/testing/zookeeper-client'
 import { type Client, createClient } from 'node-zookeeper-client'
 import { vi } from 'vitest'
-import { exchange } from '../../../../packages/zab/test/zookeeper/wire-client.ts'
 import { type Started, startLockstep } from '../command.ts'
 
 export const patiently = { timeout: 90_000, interval: 50 }

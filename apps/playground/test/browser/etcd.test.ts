@@ -1,6 +1,6 @@
 import { raftLab } from '@lockstep/raft/lab'
+import { GrpcClient } from '@lockstep/testing/etcd-client'
 import { expect, onTestFinished, test } from 'vitest'
-import { GrpcClient } from '../../../../packages/raft/test/etcd/client.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
 import { goLive } from './lab.ts'
 

@@ -1,7 +1,7 @@
 import { writeOut } from '@lockstep/sim'
+import { op, WireClient } from '@lockstep/testing/zookeeper-client'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { op, WireClient } from '../../../../packages/zab/test/zookeeper/wire-client.ts'
 import { labNamed } from '../../src/areas.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
 import { goLive, type } from './lab.ts'

@@ -1,10 +1,10 @@
 import { startTcpProxy } from '@lockstep/servers'
+import { Visitor } from '@lockstep/testing/visitor'
 import type { Locator } from 'playwright-core'
 import { expect, onTestFinished, test } from 'vitest'
 import { builtPage, startServer } from '../../src/server/server.ts'
 import { en } from '../../src/texts/en.ts'
 import { staleVerdict } from '../../src/texts/stale-verdict.ts'
-import { Visitor } from '../services/visitor.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
 import { openTool, type } from './lab.ts'
 

@@ -1,9 +1,9 @@
 import { fc, test } from '@fast-check/vitest'
 import { decodeLink, encodeLink } from '@lockstep/sim'
+import { pasting } from '@lockstep/testing/pasting'
 import { expect } from 'vitest'
 import { type Address, homeAddress, readAddress, writeAddress } from '../../src/page/app/address.ts'
 import { leadingLesson, splitLink } from '../../src/session/pasted-link.ts'
-import { pasting } from './pasted.ts'
 
 const lessons = ['raft', 'raft-election', 'v1', 'v1.2', '实验 1'].map((id) => ({ id }))
 const link = encodeLink({ code: 'any data' })

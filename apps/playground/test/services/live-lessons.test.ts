@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Semaphore } from '@lockstep/process/async'
 import { finalReaderId, type Scenario, writeOut } from '@lockstep/sim'
+import { Visitor } from '@lockstep/testing/visitor'
 import { afterAll, beforeAll, type TestContext, test, vi } from 'vitest'
 import { labNamed, labs } from '../../src/areas.ts'
 import { startServer } from '../../src/server/server.ts'
@@ -11,7 +12,6 @@ import type { OperationCard, Rows } from '../../src/session/protocol.ts'
 import { type HeldRow, Page } from '../session/page.ts'
 import { editedLessons } from './edited-lessons.ts'
 import { messagesWithoutFate } from './message-fates.ts'
-import { Visitor } from './visitor.ts'
 
 const patience = { timeout: 300_000, interval: 100 }
 const timeout = 1_200_000

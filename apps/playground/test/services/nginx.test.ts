@@ -14,12 +14,12 @@ import {
   ServerProcess,
   temporaryDirectory,
 } from '@lockstep/servers'
+import { Visitor } from '@lockstep/testing/visitor'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { WebSocket } from 'ws'
 import { type ServerOptions, startServer } from '../../src/server/server.ts'
 import { decodeFrame, encodeFrame } from '../../src/session/frame.ts'
 import type { FromSession } from '../../src/session/protocol.ts'
-import { Visitor } from './visitor.ts'
 
 const manual = readFileSync(join(import.meta.dirname, '../../../../docs/live.md'), 'utf8')
 const [, block = ''] = /```nginx\n(.*?)```/s.exec(manual) ?? []

@@ -3,11 +3,11 @@ import { existsSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { Visitor } from '@lockstep/testing/visitor'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { labNamed } from '../../src/areas.ts'
 import { type ServerOptions, startServer } from '../../src/server/server.ts'
 import { liveLimits } from '../../src/session/live-protocol.ts'
-import { Visitor } from './visitor.ts'
 
 const secret = 'the-secret-of-this-test'
 const raft = { type: 'go-live', lab: 'raft', nodes: 1 } as const

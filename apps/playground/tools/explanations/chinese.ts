@@ -1,6 +1,6 @@
-import { explanations as framework } from '../../../../packages/framework/src/lab/words/zh/explanations.ts'
+import { explanations as framework } from '@lockstep/framework/internal/explanations'
+import { explanations as patterns } from '@lockstep/patterns/internal/explanations'
 import type { Explanation } from '@lockstep/patterns/lab'
-import { explanations as patterns } from '../../../../packages/patterns/src/lab/words/zh/explanations.ts'
 
 /** Chinese translations, keyed by their exact English. A test fails if a doc comment changes without its key. */
 export const translations: ReadonlyMap<string, string> = new Map([...patterns, ...framework])

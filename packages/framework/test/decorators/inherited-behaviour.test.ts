@@ -1,5 +1,5 @@
+import { warnings } from '@lockstep/testing/warnings'
 import { expect, test } from 'vitest'
-import { warnings } from '../../../../test/warnings.ts'
 import {
   beanOf,
   Component,

@@ -1,5 +1,5 @@
+import { warnings } from '@lockstep/testing/warnings'
 import { describe, expect, test } from 'vitest'
-import { warnings } from '../../../../test/warnings.ts'
 import { ComponentScanner } from '../../src/decorators/component-scanner.ts'
 import { Component, controllerOf, GetMapping, RestController } from '../../src/decorators/index.ts'
 import { component } from '../../src/ioc/index.ts'

@@ -1,6 +1,6 @@
 import { trace } from '@lockstep/patterns/lab'
+import { tracedCases } from '@lockstep/testing/traced-cases'
 import { expect, test } from 'vitest'
-import { tracedCases } from '../../../patterns/test/lab/traced-cases.ts'
 import { experiments, words } from '../../src/lab/lab.ts'
 
 tracedCases('framework', experiments, words)

@@ -1,6 +1,6 @@
+import { warnings } from '@lockstep/testing/warnings'
 import fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
-import { warnings } from '../../../../test/warnings.ts'
 import { Aspect, autoProxyCreator } from '../../src/aop/index.ts'
 import { ApplicationContext, component, existing } from '../../src/ioc/index.ts'
 import {

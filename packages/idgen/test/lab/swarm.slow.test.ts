@@ -1,5 +1,5 @@
+import { casesOf } from '@lockstep/testing/lab-cases'
 import { describe, it } from 'vitest'
-import { casesOf } from '../../../../test/flaws/cases.ts'
 import { idLab } from '../../src/lab/lab.ts'
 
 const survives = ['crash', 'stop', 'pause', 'partition', 'clock', 'lose-disk'] as const

@@ -1,6 +1,6 @@
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { expect, test } from 'vitest'
 import { LeafSegments } from '../../src/segment/leaf-segments.ts'
-import { VirtualTime } from '../virtual-time.ts'
 import { SimStore } from './sim-store.ts'
 
 async function opened(): Promise<{ time: VirtualTime; store: SimStore; leaf: LeafSegments }> {

@@ -1,3 +1,4 @@
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { segmentFlaws } from '../../src/segment/flaws.ts'
@@ -5,7 +6,6 @@ import { leaf, type SegmentRules } from '../../src/segment/rules.ts'
 import { SegmentIds } from '../../src/segment/segment-ids.ts'
 import type { Segment, SegmentStore } from '../../src/segment/segment-store.ts'
 import { repeated } from '../uniqueness.ts'
-import { VirtualTime } from '../virtual-time.ts'
 import { SimStore } from './sim-store.ts'
 import { replacedRules } from '../../src/replaced-rules.ts'
 

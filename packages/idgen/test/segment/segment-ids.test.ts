@@ -1,7 +1,7 @@
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { describe, expect, test } from 'vitest'
 import { SegmentIds, type SegmentIdsOptions } from '../../src/segment/segment-ids.ts'
 import { repeated } from '../uniqueness.ts'
-import { VirtualTime } from '../virtual-time.ts'
 import { SimStore } from './sim-store.ts'
 
 const latencyMs = 50

@@ -1,6 +1,8 @@
 // Over 450 lines: the whole contract of a Snowflake. What a wrong clock does has a file of its own.
 import type { InterruptibleClock } from '@lockstep/process'
 import { Uniqueness } from '@lockstep/check'
+import { settled } from '@lockstep/testing/settled'
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { IdError } from '../../src/id-error.ts'
@@ -11,9 +13,8 @@ import type { SnowflakeOptions } from '../../src/snowflake/options.ts'
 import { type SnowflakeRules, sound } from '../../src/snowflake/rules.ts'
 import { Snowflake } from '../../src/snowflake/snowflake.ts'
 import type { WorkerLease } from '../../src/worker-lease.ts'
-import { settled, TestClock } from '../test-clock.ts'
+import { TestClock } from '../test-clock.ts'
 import { TestDisk } from '../test-mark.ts'
-import { VirtualTime } from '../virtual-time.ts'
 import { replacedRules } from '../../src/replaced-rules.ts'
 
 const startMs = 1_700_000_000_000

@@ -1,13 +1,14 @@
 /** Draws, runs and judges workers that make ids while clocks jump, disks fail and workers crash. */
 import { FieldTruth, Order, Uniqueness } from '@lockstep/check'
 import type { Verdict } from '@lockstep/process'
+import { settled } from '@lockstep/testing/settled'
 import fc from 'fast-check'
 import { IdError } from '../../src/id-error.ts'
 import type { ClockBack } from '../../src/snowflake/clock-back.ts'
 import { type LayoutOptions, SnowflakeLayout } from '../../src/snowflake/layout.ts'
 import type { SnowflakeRules } from '../../src/snowflake/rules.ts'
 import { Snowflake } from '../../src/snowflake/snowflake.ts'
-import { settled, TestClock } from '../test-clock.ts'
+import { TestClock } from '../test-clock.ts'
 import { type SaveFate, TestDisk } from '../test-mark.ts'
 import { replacedRules } from '../../src/replaced-rules.ts'
 

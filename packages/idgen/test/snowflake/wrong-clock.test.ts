@@ -1,10 +1,11 @@
 /** What stays of a clock that was wrong for a moment. */
+import { settled } from '@lockstep/testing/settled'
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { describe, expect, test } from 'vitest'
 import type { OpenSnowflakeOptions } from '../../src/snowflake/options.ts'
 import { Snowflake } from '../../src/snowflake/snowflake.ts'
-import { settled, TestClock } from '../test-clock.ts'
+import { TestClock } from '../test-clock.ts'
 import { TestDisk } from '../test-mark.ts'
-import { VirtualTime } from '../virtual-time.ts'
 
 const startMs = 1_700_000_000_000
 const dayMs = 24 * 3_600_000

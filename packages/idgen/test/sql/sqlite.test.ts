@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { sqliteDriver } from '@lockstep/drivers'
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { DatabaseSequence } from '../../src/sequence/database-sequence.ts'
 import { sqliteDatabase } from '../../src/deprecated.ts'
-import { VirtualTime } from '../virtual-time.ts'
 
 describe.each([sqliteDriver, sqliteDatabase])('a SQLite file that is locked, by %o', (adapt) => {
   let directory: string

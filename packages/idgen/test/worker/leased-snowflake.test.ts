@@ -1,8 +1,8 @@
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { LeasedSnowflake, type LeasedSnowflakeOptions } from '../../src/index.ts'
 import { replacedRules } from '../../src/replaced-rules.ts'
-import { VirtualTime } from '../virtual-time.ts'
 import { SimLeases } from './sim-leases.ts'
 
 const leaseMs = 600

@@ -1,4 +1,5 @@
 import { systemClock } from '@lockstep/process'
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { IdError } from '../../src/id-error.ts'
@@ -6,7 +7,6 @@ import { EtcdWorkerLeases } from '../../src/worker/etcd-worker-leases.ts'
 import { leaseSettings } from '../../src/worker/lease-settings.ts'
 import { LeasedWorker } from '../../src/worker/leased-worker.ts'
 import { type LeaseRules, leaseFlaws, soundLease } from '../../src/worker/rules.ts'
-import { VirtualTime } from '../virtual-time.ts'
 import { SimLeases } from './sim-leases.ts'
 import { replacedRules } from '../../src/replaced-rules.ts'
 

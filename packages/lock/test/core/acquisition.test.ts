@@ -1,6 +1,6 @@
 import { getEventListeners } from 'node:events'
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { Election } from '../../src/election/election.ts'
 import type { LockStore } from '../../src/core/lock-store.ts'
 import { MemoryLockStore } from '../../src/memory/memory-lock-store.ts'

@@ -1,6 +1,6 @@
 import type { InterruptibleClock } from '@lockstep/process'
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import type { LockClaim, LockStore } from '../../src/core/lock-store.ts'
 import { MemoryLockStore } from '../../src/memory/memory-lock-store.ts'
 import { StoredLocks } from '../../src/core/stored-locks.ts'

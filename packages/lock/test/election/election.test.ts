@@ -1,5 +1,5 @@
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { describe, expect, test } from 'vitest'
-import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { Election } from '../../src/election/election.ts'
 import type { Holder } from '../../src/core/locks.ts'
 import type { LockStore } from '../../src/core/lock-store.ts'

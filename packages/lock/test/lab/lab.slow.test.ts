@@ -1,6 +1,6 @@
 import { swarm } from '@lockstep/sim'
+import { casesOf } from '@lockstep/testing/lab-cases'
 import { describe, expect, test } from 'vitest'
-import { casesOf } from '../../../../test/flaws/cases.ts'
 import { lockLab } from '../../src/lab/lab.ts'
 import { textbookCodes } from '../../src/lab/textbook/views.ts'
 

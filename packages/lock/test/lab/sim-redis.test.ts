@@ -1,5 +1,5 @@
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { SimRedis } from '../../src/lab/redis/sim-redis.ts'
 import { RedisLockStore } from '../../src/redis/redis-lock-store.ts'
 import { locksHold, sharedLocksHold } from '../lock-suite.ts'

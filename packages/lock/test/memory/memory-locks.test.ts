@@ -1,5 +1,5 @@
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { MemoryLockStore } from '../../src/memory/memory-lock-store.ts'
 import { memoryLocks } from '../../src/memory/memory-locks.ts'
 import { locksHold, sharedLocksHold } from '../lock-suite.ts'

@@ -1,5 +1,5 @@
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { expect, test } from 'vitest'
-import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { postgresLocks } from '../../src/index.ts'
 
 /** Locks at a server that accepts connections and never answers. */

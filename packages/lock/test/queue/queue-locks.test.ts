@@ -1,5 +1,5 @@
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { QueueLockStore } from '../../src/queue/queue-lock-store.ts'
 import { locksHold, sharedLocksHold } from '../lock-suite.ts'
 import { VirtualBench } from '../virtual-bench.ts'

@@ -1,6 +1,6 @@
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { QueueLockStore } from '../../src/queue/queue-lock-store.ts'
 import { VirtualBench } from '../virtual-bench.ts'
 import { QueueService } from './queue-service.ts'

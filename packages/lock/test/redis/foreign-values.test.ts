@@ -1,5 +1,5 @@
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { expect, test } from 'vitest'
-import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { Master } from '../../src/redis/redlock/master.ts'
 import { ShakyMaster } from './shaky-master.ts'
 

@@ -1,7 +1,7 @@
 import { fc, test as property } from '@fast-check/vitest'
 import type { RedisDriver } from '@lockstep/drivers'
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { expect, test } from 'vitest'
-import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { SimRedis } from '../../src/lab/redis/sim-redis.ts'
 import type { Lock } from '../../src/core/locks.ts'
 import { RedisLockStore } from '../../src/redis/redis-lock-store.ts'

@@ -2,8 +2,8 @@
  * Faults that other packages for locks in Redis have. Each test names who has the fault. The choice of
  * the database needs a real server, and is in `services/redis-locks.test.ts`.
  */
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { RedisLockStore } from '../../src/redis/redis-lock-store.ts'
 import { RedlockStore } from '../../src/redis/redlock/redlock-store.ts'
 import { StoredLocks } from '../../src/core/stored-locks.ts'

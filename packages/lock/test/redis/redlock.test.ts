@@ -1,6 +1,6 @@
 import { fc, test as property } from '@fast-check/vitest'
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { Master } from '../../src/redis/redlock/master.ts'
 import { RedlockStore } from '../../src/redis/redlock/redlock-store.ts'
 import { locksHold } from '../lock-suite.ts'

@@ -1,5 +1,5 @@
 import type { RedisDriver } from '@lockstep/drivers'
-import type { VirtualTime } from '../../../idgen/test/virtual-time.ts'
+import type { VirtualTime } from '@lockstep/testing/virtual-time'
 import type { KeyState } from '../../src/lab/redis/redis-data.ts'
 import { SimRedis } from '../../src/lab/redis/sim-redis.ts'
 import { connectionTo } from '../sim-connection.ts'

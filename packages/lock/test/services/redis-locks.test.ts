@@ -1,6 +1,6 @@
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
+import { warnings } from '@lockstep/testing/warnings'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { warnings } from '../../../../test/warnings.ts'
 import { redisLocks } from '../../src/index.ts'
 import { RedisLockStore } from '../../src/redis/redis-lock-store.ts'
 import { locksHold, sharedLocksHold } from '../lock-suite.ts'

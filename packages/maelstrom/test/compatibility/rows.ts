@@ -1,4 +1,6 @@
 /** What the tests of the table's rows share. */
+import { nodes } from '@lockstep/testing/maelstrom/nodes'
+import type { Peer } from '@lockstep/testing/maelstrom/peer'
 import { expect } from 'vitest'
 import { differenceOf } from '../../src/compatibility/notes.ts'
 import type { RowName } from '../../src/compatibility/row-name.ts'
@@ -7,8 +9,6 @@ import { settingsOf, type TestOptions } from '../../src/options.ts'
 import { scenarioOf } from '../../src/run/scenario.ts'
 import { TestState } from '../../src/run/test-state.ts'
 import { checkRun, type Overload } from '../../src/run/verdict.ts'
-import { nodes } from '../nodes/nodes.ts'
-import type { Peer } from '../nodes/peer.ts'
 import { virtualRun } from '../virtual-run.ts'
 
 export type Change = (peer: Peer, print: (line: string) => void) => void

@@ -1,6 +1,6 @@
+import { nodes } from '@lockstep/testing/maelstrom/nodes'
 import { expect, test } from 'vitest'
 import { idleNodesNote, checkRun } from '../../src/run/verdict.ts'
-import { nodes } from '../nodes/nodes.ts'
 import { virtualRun } from '../virtual-run.ts'
 
 const busy = { isStalled: false, text: 'busy' }

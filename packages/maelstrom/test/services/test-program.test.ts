@@ -1,11 +1,12 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { temporaryDirectory } from '@lockstep/servers'
 import { afterAll, describe, expect, test } from 'vitest'
 import { commandOf } from '../../src/children/command.ts'
 import { type Command, testProgram } from '../../src/index.ts'
 
-const main = join(import.meta.dirname, '../nodes/main.ts')
+const main = fileURLToPath(import.meta.resolve('@lockstep/testing/maelstrom/main'))
 const brief = { nodeCount: 2, timeLimitMs: 600, rate: 50, recoveryMs: 500 } as const
 const directory = await temporaryDirectory('lockstep-maelstrom-')
 afterAll(() => directory.remove())

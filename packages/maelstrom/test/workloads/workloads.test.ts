@@ -1,3 +1,4 @@
+import { nodes } from '@lockstep/testing/maelstrom/nodes'
 import { describe, expect, test } from 'vitest'
 import { type TestOptions, workloadNames } from '../../src/options.ts'
 import type { Json } from '../../src/protocol/json.ts'
@@ -5,7 +6,6 @@ import { figuresOf } from '../../src/run/figures.ts'
 import { checkRun } from '../../src/run/verdict.ts'
 import type { Call } from '../../src/workloads/calls.ts'
 import { topologyOf } from '../../src/workloads/topology.ts'
-import { nodes } from '../nodes/nodes.ts'
 import { virtualRun } from '../virtual-run.ts'
 
 type Name = TestOptions['workload']

@@ -1,9 +1,9 @@
+import { tracedCases } from '@lockstep/testing/traced-cases'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { EventBus } from '../../src/behavioral/observer.ts'
 import { experiments, trace, type TracedExperiment, Tracer, words } from '../../src/lab/lab.ts'
 import { ObjectPool } from '../../src/structural/object-pool.ts'
-import { tracedCases } from './traced-cases.ts'
 
 function named(id: string): TracedExperiment {
   const found = experiments.find((experiment) => experiment.id === id)

@@ -1,8 +1,8 @@
 /** What a member does for its clients under load, at its start, and after its removal. */
 import { join } from 'node:path'
 import { freePorts, temporaryDirectory } from '@lockstep/servers'
+import { post } from '@lockstep/testing/etcd-client'
 import { expect, onTestFinished, test } from 'vitest'
-import { post } from './client.ts'
 import { started } from './member.ts'
 
 const patiently = { timeout: 50_000, interval: 20 }

@@ -1,9 +1,9 @@
 /** The Lock and Election services, when callers, leases and members go away. */
 import { join } from 'node:path'
 import { freePorts, temporaryDirectory } from '@lockstep/servers'
+import type { GrpcClient, Response, Stream } from '@lockstep/testing/etcd-client'
 import fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
-import type { GrpcClient, Response, Stream } from './client.ts'
 import { started } from './member.ts'
 
 const patiently = { timeout: 50_000, interval: 5 }

@@ -1,9 +1,9 @@
+import { post } from '@lockstep/testing/etcd-client'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { grpcMethod, type Method } from '../../src/node/etcd/service/methods.ts'
 import { framed } from '../../src/node/etcd/wire/framing.ts'
 import { runsOf } from '../depth.ts'
-import { post } from './client.ts'
 import { started } from './member.ts'
 import { anyCall, anyWatch, placed } from './requests.ts'
 

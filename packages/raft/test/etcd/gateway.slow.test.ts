@@ -2,9 +2,9 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { request } from 'node:http'
 import { inDirectory } from '@lockstep/servers'
+import { post } from '@lockstep/testing/etcd-client'
 import { expect, test } from 'vitest'
 import { startEtcd } from '../../src/node/etcd/index.ts'
-import { post } from './client.ts'
 import { started } from './member.ts'
 
 const all = { range_end: Buffer.of(0) }

@@ -1,8 +1,8 @@
+import { post } from '@lockstep/testing/etcd-client'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { startEtcd } from '../../src/node/etcd/index.ts'
 import { runsOf } from '../depth.ts'
-import { post } from './client.ts'
 import { started } from './member.ts'
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64')

@@ -1,6 +1,6 @@
+import { GrpcClient } from '@lockstep/testing/etcd-client'
 import { onTestFinished } from 'vitest'
 import { type StartEtcdOptions, startEtcd } from '../../src/node/etcd/index.ts'
-import { GrpcClient } from './client.ts'
 
 /** A member with a client. Both end with the test. */
 export async function started(options: StartEtcdOptions = {}) {

@@ -1,7 +1,7 @@
+import type { Response } from '@lockstep/testing/etcd-client'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { runsOf } from '../depth.ts'
-import type { Response } from './client.ts'
 import { started } from './member.ts'
 
 const isProgress = ({ watch_id, created }: Response) => watch_id === '-1' && created === undefined

@@ -1,6 +1,6 @@
+import { crashAfterEachWrite, recovering } from '@lockstep/testing/crash-points'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { crashAfterEachWrite, recovering } from '../../../../test/crash-points.ts'
 import { refound } from '../../src/core/membership/disaster-recovery.ts'
 import { raftLab } from '../../src/lab/lab.ts'
 import { isLong } from '../depth.ts'

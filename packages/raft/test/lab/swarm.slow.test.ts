@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { parseScenario, run, swarm, swarmScenario, swarmVerdict } from '@lockstep/sim'
+import { casesOf } from '@lockstep/testing/lab-cases'
 import { describe, expect, it } from 'vitest'
-import { casesOf } from '../../../../test/flaws/cases.ts'
 import type { Mark } from '../../src/index.ts'
 import { raftLab } from '../../src/lab/lab.ts'
 import { textbookMarks } from '../../src/lab/textbook/settings.ts'

@@ -1,7 +1,7 @@
 import { libraryCases } from '@lockstep/process/testing'
+import { Counter } from '@lockstep/testing/counter'
+import { SoloPort } from '@lockstep/testing/solo-port'
 import { describe, expect, test } from 'vitest'
-import { Counter } from '../../../../test/counter.ts'
-import { SoloPort } from '../../../../test/solo-port.ts'
 import { RaftClient, RaftError, replicated, replicatedStore, StoreClient } from '../../src/index.ts'
 
 const nodes = ['n1']

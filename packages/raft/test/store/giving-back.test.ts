@@ -1,7 +1,7 @@
 import type { Port } from '@lockstep/process'
 import { defineLab, fixedOperations, nodeIds, run } from '@lockstep/sim'
+import { overgrown } from '@lockstep/testing/collections'
 import { expect, it } from 'vitest'
-import { overgrown } from '../../../../test/collections.ts'
 import { replicatedStore, StoreClient } from '../../src/index.ts'
 
 const nodes = nodeIds(3)

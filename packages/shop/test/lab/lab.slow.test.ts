@@ -8,8 +8,8 @@ import {
   withSettings,
 } from '@lockstep/sim'
 import { runTrial } from '@lockstep/sim/internal'
+import { casesOf } from '@lockstep/testing/lab-cases'
 import { describe, expect, test } from 'vitest'
-import { casesOf } from '../../../../test/flaws/cases.ts'
 import { shopLab } from '../../src/lab/lab.ts'
 import { judges } from '../../src/lab/judges.ts'
 

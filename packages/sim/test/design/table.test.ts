@@ -10,8 +10,8 @@ import {
   withSettings,
 } from '@lockstep/sim'
 import { fillTable } from '@lockstep/sim/internal'
+import { counterLab } from '@lockstep/testing/counter-lab'
 import { expect, test } from 'vitest'
-import { counterLab } from '../counter-lab.ts'
 import { partsLab as lab } from './parts-lab.ts'
 
 test('the table tells the safe design from the others, and each cell replays', async () => {

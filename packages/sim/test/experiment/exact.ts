@@ -1,5 +1,5 @@
 import { blankScenario, run } from '@lockstep/sim'
-import { counterLab } from '../counter-lab.ts'
+import { counterLab } from '@lockstep/testing/counter-lab'
 
 export { counterLab as lab }
 

@@ -1,7 +1,7 @@
 import { fc, test } from '@fast-check/vitest'
 import { explore, run, swarm } from '@lockstep/sim'
+import { counterLab } from '@lockstep/testing/counter-lab'
 import { expect } from 'vitest'
-import { counterLab } from '../counter-lab.ts'
 
 /** Its searches are blind, and end at once. */
 const lab = { ...counterLab, exploring: { look: () => null, judge: () => undefined } }

@@ -1,7 +1,7 @@
 import { fc, test } from '@fast-check/vitest'
+import { counterLab } from '@lockstep/testing/counter-lab'
 import { expect } from 'vitest'
 import { evenly, type Knob, knobPosition, type Scenario, withKnob } from '../../src/index.ts'
-import { counterLab } from '../counter-lab.ts'
 
 const scenario: Scenario = {
   ...counterLab.scenario,

@@ -19,6 +19,7 @@ import {
   type Verdict,
   worded,
 } from '@lockstep/process'
+import { counterLab } from '@lockstep/testing/counter-lab'
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import {
@@ -33,7 +34,6 @@ import {
 } from '../../src/index.ts'
 import { parseScenario } from '../../src/scenario-parse.ts'
 import { judge } from '../../src/verdicts.ts'
-import { counterLab } from '../counter-lab.ts'
 
 const book = new Phrasebook(commonPhrasesZh)
 

@@ -1,8 +1,8 @@
 import type { Build, Message } from '@lockstep/process'
 import { defineLab, fixedOperations, paced } from '@lockstep/sim'
 import { labCases } from '@lockstep/sim/testing'
+import { counterLab } from '@lockstep/testing/counter-lab'
 import { describe, expect, test } from 'vitest'
-import { counterLab } from '../counter-lab.ts'
 
 describe('the counter', () => {
   test.each(labCases(counterLab))('$name', ({ run }) => run(), 600_000)

@@ -1,6 +1,6 @@
+import { RecordingObserver } from '@lockstep/testing/recording-observer'
+import { VirtualTime } from '@lockstep/testing/virtual-time'
 import { expect, onTestFinished, test } from 'vitest'
-import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
-import { RecordingObserver } from '../../../process/test/observe/recording-observer.ts'
 import { Coordinator, TxError } from '../../src/index.ts'
 import { GlobalTransactionManager } from '../../src/transaction-manager.ts'
 import { type Behaviour, MemoryLog, MemoryResource } from '../memory-resource.ts'

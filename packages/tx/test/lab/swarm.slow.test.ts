@@ -1,5 +1,5 @@
+import { casesOf } from '@lockstep/testing/lab-cases'
 import { describe, test } from 'vitest'
-import { casesOf } from '../../../../test/flaws/cases.ts'
 import { txLab } from '../../src/lab/lab.ts'
 import { rareMarks } from '../../src/lab/reports.ts'
 

@@ -1,8 +1,8 @@
 /** What an ORM sees of the connections that it borrows. The service tests run the ORMs themselves. */
 import { sqlDriver } from '@lockstep/drivers'
+import { warnings } from '@lockstep/testing/warnings'
 import { Client } from 'pg'
 import { describe, expect, test, vi } from 'vitest'
-import { warnings } from '../../../../test/warnings.ts'
 import { controlIn } from '../../src/orm/control.ts'
 import { BranchResolver } from '../../src/orm/branch-resolver.ts'
 import { mysqlOrmPool, outsideTransaction, postgresOrmPool } from '../../src/orm/index.ts'

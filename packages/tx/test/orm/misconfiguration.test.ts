@@ -1,8 +1,8 @@
 /** Mistakes of the setup that would otherwise have their effect without a word. */
 import { postgresDriver } from '@lockstep/drivers'
+import { warnings } from '@lockstep/testing/warnings'
 import { Pool } from 'pg'
 import { expect, test } from 'vitest'
-import { warnings } from '../../../../test/warnings.ts'
 import { Coordinator, PostgresResource } from '../../src/index.ts'
 import { postgresOrmPool } from '../../src/orm/index.ts'
 import { Service } from '../../src/services/index.ts'

@@ -1,5 +1,5 @@
+import { warnings } from '@lockstep/testing/warnings'
 import { expect, onTestFinished, test } from 'vitest'
-import { warnings } from '../../../../test/warnings.ts'
 import { Saga } from '../../src/saga/definition.ts'
 import { SagaLog } from '../../src/saga/saga-log.ts'
 import { Sagas, type SagasOptions } from '../../src/saga/sagas.ts'

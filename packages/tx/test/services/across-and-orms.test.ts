@@ -1,10 +1,10 @@
 /** Services, ORMs and durable sagas share one server of each kind, because a server takes seconds to start. */
 import { sqlDriver } from '@lockstep/drivers'
 import { hasServer } from '@lockstep/servers'
+import { warnings } from '@lockstep/testing/warnings'
 import type { Pool as MysqlPool } from 'mysql2/promise'
 import type { Pool } from 'pg'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
-import { warnings } from '../../../../test/warnings.ts'
 import {
   Barrier,
   mysqlAtResource,

@@ -1,8 +1,8 @@
 import { hasServer, usesMysql } from '@lockstep/servers'
+import { warnings } from '@lockstep/testing/warnings'
 import fc from 'fast-check'
 import { createPool, type Pool } from 'mysql2/promise'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { warnings } from '../../../../test/warnings.ts'
 import {
   Barrier,
   LastResource,

@@ -1,7 +1,7 @@
 import { test as property } from '@fast-check/vitest'
+import { warnings } from '@lockstep/testing/warnings'
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { warnings } from '../../../../test/warnings.ts'
 import { TccParticipant } from '../../src/tcc/participant.ts'
 import { MemoryFences, stockActions } from './memory-fences.ts'
 

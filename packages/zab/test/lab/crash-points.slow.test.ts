@@ -1,6 +1,6 @@
+import { crashAfterEachWrite, recovering } from '@lockstep/testing/crash-points'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { crashAfterEachWrite, recovering } from '../../../../test/crash-points.ts'
 import { refoundEnsemble } from '../../src/core/disaster-recovery.ts'
 import { zabLab } from '../../src/lab/lab.ts'
 

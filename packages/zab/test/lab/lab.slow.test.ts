@@ -1,5 +1,5 @@
+import { casesOf } from '@lockstep/testing/lab-cases'
 import { describe, it } from 'vitest'
-import { casesOf } from '../../../../test/flaws/cases.ts'
 import type { Mark } from '../../src/core/marks.ts'
 import { zabLab } from '../../src/lab/lab.ts'
 

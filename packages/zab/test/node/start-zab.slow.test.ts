@@ -1,8 +1,8 @@
 import { cp } from 'node:fs/promises'
 import { join } from 'node:path'
 import { freePorts, temporaryDirectory } from '@lockstep/servers'
+import { Counter } from '@lockstep/testing/counter'
 import { expect, onTestFinished, test } from 'vitest'
-import { Counter } from '../../../../test/counter.ts'
 import { orThrow, ZabError } from '../../src/index.ts'
 import { connectTree, startZab } from '../../src/node/index.ts'
 

@@ -1,9 +1,9 @@
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
+import { type Answer, exchange, op, WireClient } from '@lockstep/testing/zookeeper-client'
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type RunningZooKeeper, startZooKeeper } from '../../src/node/zookeeper/index.ts'
 import { anyRequest, lastingWatch, type Request } from '../zookeeper/requests.ts'
-import { type Answer, exchange, op, WireClient } from '../zookeeper/wire-client.ts'
 
 const search = process.env['LOCKSTEP_LONG'] === '1' ? { numRuns: 500 } : { numRuns: 25, seed: 1 }
 const never = 2_000_000_000

@@ -1,8 +1,8 @@
 import { systemClock } from '@lockstep/process'
 import { libraryCases } from '@lockstep/process/testing'
+import { Counter } from '@lockstep/testing/counter'
+import { SoloPort } from '@lockstep/testing/solo-port'
 import { describe, expect, test } from 'vitest'
-import { Counter } from '../../../../test/counter.ts'
-import { SoloPort } from '../../../../test/solo-port.ts'
 import {
   broadcast,
   Group,

@@ -1,6 +1,6 @@
 import { Cancellation } from '@lockstep/process'
+import { overgrown } from '@lockstep/testing/collections'
 import { expect, test } from 'vitest'
-import { overgrown } from '../../../../test/collections.ts'
 import { orThrow, TreeClient, type TreeEvent } from '../../src/index.ts'
 import { Listeners } from '../../src/tree/client/listeners.ts'
 import { RecentEvents } from '../../src/tree/serving/recent-events.ts'

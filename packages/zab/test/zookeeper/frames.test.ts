@@ -1,10 +1,10 @@
+import { jute } from '@lockstep/testing/zookeeper-client'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Frames } from '../../src/node/zookeeper/wire/frames.ts'
 import { MalformedError } from '../../src/node/zookeeper/wire/jute.ts'
 import { connectOf, requestOf } from '../../src/node/zookeeper/wire/requests.ts'
 import { damagedFrame } from './requests.ts'
-import { jute } from './wire-client.ts'
 
 const numRuns = process.env['LOCKSTEP_LONG'] === '1' ? 50_000 : 1000
 

@@ -1,8 +1,8 @@
+import { jute, type Op, op } from '@lockstep/testing/zookeeper-client'
 import { expect, test } from 'vitest'
 import { treeServer } from '../../src/index.ts'
 import { ZooKeeperProcessor } from '../../src/node/zookeeper/serving/processor.ts'
 import { clientPortDefaults } from '../../src/node/zookeeper/settings.ts'
-import { jute, type Op, op } from './wire-client.ts'
 
 /** A single server in virtual time, whose disk the test can hold up. */
 function server(settings = clientPortDefaults) {

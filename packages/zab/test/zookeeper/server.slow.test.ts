@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs'
 import { cp } from 'node:fs/promises'
 import { freePorts, temporaryDirectory } from '@lockstep/servers'
+import { exchange, jute, op, vector, WireClient } from '@lockstep/testing/zookeeper-client'
 import fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
 import { allPermissions, digestOf, orThrow } from '../../src/index.ts'
 import { connectTree } from '../../src/node/index.ts'
 import { startZooKeeper, type StartZooKeeperOptions } from '../../src/node/zookeeper/index.ts'
 import { damagedFrame } from './requests.ts'
-import { exchange, jute, op, vector, WireClient } from './wire-client.ts'
 
 const patiently = { timeout: 50_000, interval: 5 }
 

@@ -5,9 +5,9 @@ import { nodeProgram } from '@lockstep/playground/node'
 import type { HistoryEvent } from '@lockstep/process'
 import { raftLab as lab } from '@lockstep/raft/lab'
 import { type TemporaryDirectory, temporaryDirectory } from '@lockstep/servers'
+import { GrpcClient, type Response } from '@lockstep/testing/etcd-client'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { GrpcClient, type Response } from '../../../../../packages/raft/test/etcd/client.ts'
 import { patiently } from './members.ts'
 
 const rounds = process.env['LOCKSTEP_LONG'] === '1' ? 60 : 4

@@ -1,7 +1,7 @@
 /** Three members of `lockstep etcd` meet the same faults as three of etcd, and must give the same answers. */
 import { hasServer, startEtcds } from '@lockstep/servers'
+import { GrpcClient, type Response } from '@lockstep/testing/etcd-client'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { GrpcClient, type Response } from '../../../../../packages/raft/test/etcd/client.ts'
 import { patiently, startMembers } from './members.ts'
 
 interface Server {

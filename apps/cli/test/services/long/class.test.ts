@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { Visitor } from '@lockstep/testing/visitor'
 import { expect, onTestFinished, test } from 'vitest'
-import { Visitor } from '../../../../playground/test/services/visitor.ts'
 import { startLockstep } from '../../command.ts'
 
 const watchMs = 600_000

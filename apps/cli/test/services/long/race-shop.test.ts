@@ -1,10 +1,13 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { hasServer, inDirectory } from '@lockstep/servers'
 import { describe, expect, test } from 'vitest'
 import { lockstep } from '../../command.ts'
 
-const main = join(import.meta.dirname, '../../../../../packages/shop/src/node/main.ts')
+const main = fileURLToPath(
+  new URL('src/node/main.ts', import.meta.resolve('@lockstep/shop/package.json')),
+)
 
 /** Searches with the race file of `lockstep init`. The shop runs from its sources, because the copy has no packages. */
 function search(flags) {

@@ -1,7 +1,7 @@
 import { type Certificate, hasOpenssl, selfSigned } from '@lockstep/servers'
+import { GrpcClient } from '@lockstep/testing/etcd-client'
 import { Etcd3, EtcdLeaseInvalidError, type IOptions } from 'etcd3'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { GrpcClient } from '../../etcd/client.ts'
 import { started } from '../../etcd/member.ts'
 
 const patiently = { timeout: 50_000 }

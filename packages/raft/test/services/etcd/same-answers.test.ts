@@ -1,9 +1,9 @@
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
+import { GrpcClient, post, type Response } from '@lockstep/testing/etcd-client'
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type RunningEtcd, startEtcd } from '../../../src/node/etcd/index.ts'
 import { runsOf } from '../../depth.ts'
-import { GrpcClient, post, type Response } from '../../etcd/client.ts'
 import { anyCall, anyWatch, placed } from '../../etcd/requests.ts'
 
 const sentinel = 'the end'

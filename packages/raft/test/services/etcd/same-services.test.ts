@@ -1,7 +1,7 @@
 /** HashKV, Lock, Election and Health beside a real etcd. */
 import { hasServer, startServer } from '@lockstep/servers'
+import { GrpcClient, post, type Response } from '@lockstep/testing/etcd-client'
 import { expect, onTestFinished, test } from 'vitest'
-import { GrpcClient, post, type Response } from '../../etcd/client.ts'
 import { started } from '../../etcd/member.ts'
 
 const bytes = (text: string): Buffer => Buffer.from(text)

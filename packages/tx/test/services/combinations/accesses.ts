@@ -6,8 +6,8 @@ import {
   SqlSessionFactory,
   SqlSessionTemplate,
 } from '@lockstep/framework/sql-session'
+import { DatabaseSequence } from '@lockstep/idgen'
 import { passSqlFence } from '@lockstep/lock'
-import { DatabaseSequence } from '../../../../idgen/src/index.ts'
 import type { Following } from '../../../src/orm/index.ts'
 import { orms } from '../orms.ts'
 

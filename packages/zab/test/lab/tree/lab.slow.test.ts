@@ -1,5 +1,5 @@
+import { casesOf } from '@lockstep/testing/lab-cases'
 import { describe, it } from 'vitest'
-import { casesOf } from '../../../../../test/flaws/cases.ts'
 import { treeLab } from '../../../src/lab/tree/lab.ts'
 
 /** The lab of ZAB reaches every mark. These tests are about sessions and reads. */

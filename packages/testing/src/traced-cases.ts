@@ -1,5 +1,5 @@
+import { type words as patternWords, trace, type TracedExperiment } from '@lockstep/patterns/lab'
 import { describe, expect, test } from 'vitest'
-import { type words as patternWords, trace, type TracedExperiment } from '../../src/lab/lab.ts'
 
 /** The tests of all traced experiments of a package. Their ids begin with `prefix`. */
 export function tracedCases(

@@ -1,4 +1,4 @@
-import { Refusal } from '@lockstep/process'
+import { type Build, type RecoveredState, Refusal, type TimedFault } from '@lockstep/process'
 import { brokenContext, execute, type Lab, run, type Scenario, withServers } from '@lockstep/sim'
 
 /** A write of a node: its number among that node's writes in the run, and its time. */
@@ -17,22 +17,25 @@ const writeKinds = ['append', 'saveSnapshot', 'compact'] as const
 /** The lab with servers that report each write after they have made it. */
 function reporting(lab: Lab, onWrite: (node: string, number: number, kind: string) => void): Lab {
   const counts = new Map<string, number>()
-  const wrap = (build) => (context) => {
-    const writes = writeKinds.map((kind) => [
-      kind,
-      (...args) => {
-        const position = context[kind](...args)
-        counts.set(context.id, (counts.get(context.id) ?? 0) + 1)
-        onWrite(context.id, counts.get(context.id), kind)
-        return position
-      },
-    ])
-    return build(brokenContext(context, Object.fromEntries(writes)))
-  }
+  const wrap =
+    (build: Build): Build =>
+    (context) => {
+      const writes = writeKinds.map((kind) => [
+        kind,
+        (written: unknown, keepFrom: number) => {
+          const position = context[kind](written, keepFrom)
+          const number = (counts.get(context.id) ?? 0) + 1
+          counts.set(context.id, number)
+          onWrite(context.id, number, kind)
+          return position
+        },
+      ])
+      return build(brokenContext(context, Object.fromEntries(writes)))
+    }
   return withServers(lab, (scenario) =>
     lab
       .processes(scenario)
-      .filter(({ is }) => is === 'node')
+      .flatMap((one) => (one.is === 'node' ? [one] : []))
       .map(({ id, build, replacement = build }) => ({
         id,
         build: wrap(build),
@@ -45,8 +48,12 @@ function reporting(lab: Lab, onWrite: (node: string, number: number, kind: strin
  * The lab in which an operator recovers these nodes after their first crash. Each start until then runs the
  * recovery, which appends `recordsOf` the disk and exits. So one that was killed is run again.
  */
-export function recovering(lab: Lab, ids: readonly string[], recordsOf): Lab {
-  const withRecovery = (build) => {
+export function recovering(
+  lab: Lab,
+  ids: readonly string[],
+  recordsOf: (saved: RecoveredState<unknown, unknown>, id: string) => Iterable<unknown>,
+): Lab {
+  const withRecovery = (build: Build): Build => {
     let isRecovered = false
     return (context) => {
       if (context.incarnation === 1 || isRecovered) return build(context)
@@ -68,7 +75,7 @@ export function recovering(lab: Lab, ids: readonly string[], recordsOf): Lab {
   return withServers(lab, (scenario) =>
     lab
       .processes(scenario)
-      .filter(({ is }) => is === 'node')
+      .flatMap((one) => (one.is === 'node' ? [one] : []))
       .map((node) => (ids.includes(node.id) ? { ...node, build: withRecovery(node.build) } : node)),
   )
 }
@@ -77,14 +84,25 @@ export function recovering(lab: Lab, ids: readonly string[], recordsOf): Lab {
 export interface Sweep {
   readonly covers: (write: Write) => boolean
   /** More faults, from just after the crash. */
-  readonly after?: (atMs: number) => readonly object[]
+  readonly after?: (atMs: number) => readonly TimedFault[]
+}
+
+/** The covered writes, the marks of the run without a crash, and a line for each run that does not hold. */
+export interface SweepResult {
+  readonly writes: readonly Write[]
+  readonly marks: ReadonlyMap<string, number>
+  readonly failures: readonly string[]
 }
 
 /**
  * Runs a scenario once for each write, and kills the writer right after it: its disk has that write, and no
- * later one. Returns the writes, and a line for each run that does not hold.
+ * later one.
  */
-export async function crashAfterEachWrite(lab: Lab, given: Scenario, sweep: Sweep) {
+export async function crashAfterEachWrite(
+  lab: Lab,
+  given: Scenario & { readonly faults: readonly TimedFault[] },
+  sweep: Sweep,
+): Promise<SweepResult> {
   const nodes = Array.from({ length: given.nodes }, (_, at) => `n${at + 1}`)
   // These draws make every crash keep all unsynced writes.
   const draws = nodes.flatMap((id) => Array.from({ length: 20 }, (_, at) => `crash ${id}#${at}`))
@@ -106,11 +124,12 @@ export async function crashAfterEachWrite(lab: Lab, given: Scenario, sweep: Swee
       if (node === write.node && number === write.number) throw new Refusal('killed', 'killed')
     })
     const { node, atMs } = write
-    const restart = { do: 'restart', node, at: atMs + downMs }
+    const restart: TimedFault = { do: 'restart', node, at: atMs + downMs }
     const faults = [...scenario.faults, restart, ...(sweep.after?.(atMs + 1) ?? [])]
     const { verdicts } = await run(killing, { ...scenario, faults }, { keeping: { rows: 'none' } })
-    for (const { is, by, text } of verdicts) {
-      if (is !== 'holds') failures.push(`${node}, write ${write.number}: ${by}: ${text}`)
+    for (const one of verdicts) {
+      if (one.is === 'holds') continue
+      failures.push(`${node}, write ${write.number}: ${one.by}: ${one.text}`)
     }
   }
   return { writes, marks, failures }

@@ -1,5 +1,5 @@
 /** A right and a wrong node for each workload. */
-import type { TestSettings } from '../../src/options.ts'
+import type { TestSettings } from '@lockstep/maelstrom'
 import type { Body, Peer } from './peer.ts'
 
 export type NodeSetup = (peer: Peer, isWrong: boolean) => void

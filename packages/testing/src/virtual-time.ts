@@ -1,5 +1,5 @@
 import type { InterruptibleClock, SleepOptions } from '@lockstep/process'
-import { settled } from './test-clock.ts'
+import { settled } from './settled.ts'
 
 interface Sleeper {
   readonly dueMs: number

@@ -1,9 +1,16 @@
 import { once } from 'node:events'
+import {
+  decodeFrame,
+  encodeFrame,
+  type FromSession,
+  type OperationCard,
+  type Rows,
+  type ToSession,
+} from '@lockstep/playground/internal/session'
 import { expect } from 'vitest'
 import { WebSocket } from 'ws'
-import { decodeFrame, encodeFrame } from '../../src/session/frame.ts'
-import type { FromSession, OperationCard, Rows, ToSession } from '../../src/session/protocol.ts'
-import type { SessionMessage } from '../session/page.ts'
+
+type SessionMessage<Type extends FromSession['type']> = Extract<FromSession, { type: Type }>
 
 type Without<T> = T extends unknown ? Omit<T, 'request'> : never
 

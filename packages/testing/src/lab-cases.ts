@@ -3,7 +3,7 @@ import { type LabCase, type LabCaseOptions, labCases } from '@lockstep/sim/testi
 
 /**
  * The cases of one of our labs. Only `npm run test:long` searches for each flaw and shrinks what it finds.
- * Otherwise the tests of this folder replay and shrink the run in which the search found it.
+ * Otherwise the tests in `test/flaws` replay and shrink the run in which the search found it.
  */
 export function casesOf(lab: Lab, given: LabCaseOptions): readonly LabCase[] {
   const options = { ...given, isTranslated: true }

@@ -5,8 +5,7 @@ import {
   type OutgoingHttpHeaders,
   type SecureClientSessionOptions,
 } from 'node:http2'
-import { grpcMethod, type Method } from '../../src/node/etcd/service/methods.ts'
-import { FrameSplitter, framed } from '../../src/node/etcd/wire/framing.ts'
+import { FrameSplitter, framed, grpcMethod, type Method } from '@lockstep/raft/internal/etcd'
 
 /** How a call ended. The code is -1 if it broke without a status. */
 export interface Status {
@@ -64,7 +63,7 @@ export class Stream {
 
   /** Resolves with the first response that fits. Rejects if the call ends without one. */
   async until(fits: (response: Response) => unknown): Promise<Response> {
-    for (let ended: Status | void; ; ) {
+    for (let ended: Status | void = undefined; ; ) {
       const found = this.responses.find(fits)
       if (found !== undefined) return found
       if (ended !== undefined) throw new Error(`the call ended: ${ended.message}`)

@@ -1,5 +1,5 @@
+import type { DeclaredEvent, ObservedEvent, Observer } from '@lockstep/process/observe'
 import { expect } from 'vitest'
-import type { DeclaredEvent, ObservedEvent, Observer } from '../../src/observe/index.ts'
 
 /** Keeps every event, and fails the test if a failure was not declared. */
 export class RecordingObserver implements Observer {
