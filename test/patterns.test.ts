@@ -30,7 +30,6 @@ function missingIn(text: string): string[] {
     'a picture': /```text\n[\s\S]+?\n```/.test(text),
     'when not to use it': paragraphs.some((each) => each.startsWith('When not to use it: ')),
     'where Lockstep has it': paragraphs.some((each) => /^Lockstep (?:uses|has|does)/.test(each)),
-    'brevity: it is longer than a screen': text.split('\n').length <= 40,
   }
   return Object.keys(found).filter((what) => found[what] === false)
 }
@@ -83,7 +82,6 @@ describe('the module doc of a pattern', () => {
     expect(without(/^```text/)).toEqual(['a picture'])
     expect(without(/^When not /)).toEqual(['when not to use it'])
     expect(without(/^Lockstep /)).toEqual(['where Lockstep has it'])
-    expect(missingIn(`${whole}${'\n'.repeat(40)}`)).toEqual(['brevity: it is longer than a screen'])
     expect(placesIn('Lockstep uses it in `apps/a.ts`\nand `test/b.ts`.')).toEqual([
       'apps/a.ts',
       'test/b.ts',

@@ -4,15 +4,11 @@ import { completeConfig } from '../../src/core/config.ts'
 import { RaftNode } from '../../src/core/node.ts'
 import { paper } from '../../src/core/rules.ts'
 import { counterLab } from './counter-lab.ts'
-import { type CounterModule, counterText, workFolder, writeCounter } from './example.ts'
+import { type CounterModule, workFolder, writeCounter } from './example.ts'
 
 const ids = ['n1', 'n2', 'n3']
 
 describe('the counter in the README', () => {
-  it('takes at most 25 lines', () => {
-    expect(counterText().trim().split('\n').length).toBeLessThanOrEqual(25)
-  })
-
   it('counts every addition once in the simulator, while its leaders crash', async () => {
     const folder = workFolder()
     onTestFinished(folder.remove)

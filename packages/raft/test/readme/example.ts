@@ -14,7 +14,7 @@ export interface CounterModule {
 }
 
 /** The counter, as the manual has it. */
-export function counterText(): string {
+function counterText(): string {
   const manual = readFileSync(new URL('../../../../docs/raft.md', import.meta.url), 'utf8')
   const blocks = [...manual.matchAll(/```ts\n([\s\S]*?)```/g)].map(([, code]) => code ?? '')
   const found = blocks.find((code) => code.includes('class Counter'))
