@@ -1,4 +1,5 @@
 import { VirtualTime } from '@lockstep/testing/virtual-time'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { etcdDriver, type EtcdOptions } from '../src/index.ts'
 
@@ -187,3 +188,36 @@ test.each([[''], [[]], ['127.0.0.1:2379'], ['app:secret@etcd'], ['http://app:sec
     expect(() => etcdDriver(urls)).toThrow(/^each address of etcd must be a URL, such as [^@]*$/)
   },
 )
+
+describe('whichever members fail', () => {
+  const members = {
+    sound,
+    hanging,
+    down: failing('ECONNREFUSED'),
+    reset: failing('ECONNRESET'),
+    leaderless: replying({ error: 'etcdserver: no leader' }, 503),
+  }
+  const clusters = fc.array(fc.constantFrom(...Object.keys(members)), {
+    minLength: 1,
+    maxLength: 5,
+  })
+
+  test('a write reaches only the first that takes the connection', () =>
+    fc.assert(
+      fc.asyncProperty(clusters, async (kinds) => {
+        const { etcd, asked, ended } = clusterOf(kinds.map((kind) => members[kind]))
+        const outcome = await ended(etcd.remove('a'))
+        const reached = asked.map((at) => kinds[at]).filter((kind) => kind !== 'down')
+        expect(reached).toEqual(kinds.filter((kind) => kind !== 'down').slice(0, 1))
+        expect(outcome === 'ok').toBe(reached[0] === 'sound')
+      }),
+    ))
+
+  test('a read succeeds exactly if one is sound', () =>
+    fc.assert(
+      fc.asyncProperty(clusters, async (kinds) => {
+        const { etcd, ended } = clusterOf(kinds.map((kind) => members[kind]))
+        expect((await ended(etcd.get('a'))) === 'ok').toBe(kinds.includes('sound'))
+      }),
+    ))
+})

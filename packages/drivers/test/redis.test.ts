@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { redisDriver } from '../src/index.ts'
 
@@ -72,4 +73,32 @@ test('a subscription of node-redis 4 ends by disconnect', async () => {
   await redis.subscribe('channel', () => undefined)
   await redis.unsubscribe('channel')
   expect(isOpen).toBe(false)
+})
+
+test('a script runs exactly once, whatever restarts and lost replies came before', () => {
+  const call = fc.record({ id: fc.nat(2), restarts: fc.boolean(), losesReply: fc.boolean() })
+  return fc.assert(
+    fc.asyncProperty(fc.array(call), async (calls) => {
+      const cached = new Map<string, string>()
+      const ran: string[] = []
+      const run = async (script: string, ...rest: readonly unknown[]) => {
+        cached.set(createHash('sha1').update(script).digest('hex'), script)
+        ran.push(script)
+        if (rest.includes('lose')) throw new Error('Connection is closed')
+        return [script]
+      }
+      const evalsha = async (digest: string, ...rest: readonly unknown[]) => {
+        const script = cached.get(digest)
+        if (script === undefined) throw new Error('NOSCRIPT No matching script')
+        return run(script, ...rest)
+      }
+      const redis = redisDriver({ eval: run, evalsha }, { checksVersion: false })
+      for (const { id, restarts, losesReply } of calls) {
+        if (restarts) cached.clear()
+        const script = `return ${id}`
+        const reply = await redis.eval(script, [], losesReply ? ['lose'] : []).catch(() => 'lost')
+        expect([reply, ran.splice(0)]).toEqual([losesReply ? 'lost' : [script], [script]])
+      }
+    }),
+  )
 })

@@ -1,10 +1,11 @@
 import { Draws } from '@lockstep/sim'
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { services } from '../src/services/services.ts'
 import type { Service } from '../src/services/stores.ts'
 
-function serviceOf(name: string): Service {
-  const stream = new Draws(1).stream(name)
+function serviceOf(name: string, seed = 1): Service {
+  const stream = new Draws(seed).stream(name)
   return services.get(name)!(() => stream.next())
 }
 
@@ -59,4 +60,31 @@ test.for(['lin-kv', 'seq-kv'])('%s compares any JSON, and refuses with the usual
 test('timestamps rise from 0', () => {
   const oracle = serviceOf('lin-tso')
   expect(['n0', 'n1'].map((node) => oracle({ type: 'ts' }, node)['ts'])).toEqual([0, 1])
+})
+
+const scripts = fc.array(
+  fc.record({ node: fc.constantFrom('n0', 'n1', 'n2'), key: fc.nat(1), isWrite: fc.boolean() }),
+  { size: 'medium' },
+)
+
+test.for([
+  ['lin-kv', 'any node', () => 'all'],
+  ['seq-kv', 'its own node', (node: string) => node],
+] as const)('a read of %s sees no older state than %s has seen', ([name, , observerOf]) => {
+  fc.assert(
+    fc.property(scripts, fc.nat(), (script, seed) => {
+      const store = serviceOf(name, seed)
+      const states: Readonly<Record<number, number>>[] = [{}]
+      const seen = new Map<string, number>()
+      for (const [value, { node, key, isWrite }] of script.entries()) {
+        if (isWrite) states.push({ ...states.at(-1), [key]: value })
+        const reply = store(isWrite ? { type: 'write', key, value } : { type: 'read', key }, node)
+        const shown = isWrite ? value : reply['value']
+        const oldest = seen.get(observerOf(node)) ?? 0
+        const version = states.findIndex((state, at) => at >= oldest && state[key] === shown)
+        expect(version).not.toBe(-1)
+        seen.set(observerOf(node), version)
+      }
+    }),
+  )
 })

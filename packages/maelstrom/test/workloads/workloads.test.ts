@@ -1,6 +1,7 @@
 import { nodes } from '@lockstep/testing/maelstrom/nodes'
+import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type TestOptions, workloadNames } from '../../src/options.ts'
+import { type TestOptions, topologyNames, workloadNames } from '../../src/options.ts'
 import type { Json } from '../../src/protocol/json.ts'
 import { figuresOf } from '../../src/run/figures.ts'
 import { checkRun } from '../../src/run/verdict.ts'
@@ -60,6 +61,17 @@ describe.each(workloadNames)('%s', (workload) => {
     expect(checkRun(state, changed).is).toBe('violated')
   })
 
+  test('a right node is never accused, whatever the seed and the number of nodes', () =>
+    fc.assert(
+      fc.asyncProperty(fc.nat(), fc.integer({ min: 1, max: 5 }), async (seed, nodeCount) => {
+        const options = { workload, ...stormy, timeLimitMs: 1_000, seed, nodeCount }
+        const { state, calls } = await virtualRun(options, (peer) => nodes[workload](peer, false))
+        expect(state.programError).toBeUndefined()
+        expect(checkRun(state, calls)).not.toMatchObject({ is: 'violated' })
+      }),
+      { numRuns: 5 },
+    ))
+
   test('a wrong node is caught', async () => {
     const { state, calls } = await runOf(workload, true, 1)
     expect(checkRun(state, calls)).toMatchObject({
@@ -91,4 +103,23 @@ test.for([
 ] as const)('five nodes in the topology %s have the neighbours %s', ([name, expected]) => {
   const lists = Object.values(topologyOf(['a', 'b', 'c', 'd', 'e'], name))
   expect(lists.map((list) => list.join(' ')).join('|')).toBe(expected)
+})
+
+test('every topology connects all nodes, by links that go both ways', () => {
+  fc.assert(
+    fc.property(
+      fc.constantFrom(...topologyNames),
+      fc.integer({ min: 2, max: 30 }),
+      (name, length) => {
+        const ids = Array.from({ length }, (_, at) => `n${at}`)
+        const topology = topologyOf(ids, name)
+        const reached = new Set(['n0'])
+        for (const id of reached) {
+          for (const other of topology[id]) reached.add(other)
+          expect(topology[id].filter((other) => !topology[other].includes(id))).toEqual([])
+        }
+        expect(reached).toEqual(new Set(ids))
+      },
+    ),
+  )
 })
