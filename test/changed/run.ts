@@ -1,7 +1,7 @@
 /** Runs the tests that a branch can break: `npm run test:changed -- [BASE]`. The default is `main`, or else `origin/main`. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { read } from '../sources.ts'
-import { affectedBy, workspaces } from './affected.ts'
+import { affectedSince } from './affected.ts'
 
 function git(...args: readonly string[]): readonly string[] {
   const { status, stdout, stderr } = spawnSync('git', args, { encoding: 'utf8' })
@@ -33,7 +33,11 @@ if (files.length === 0) {
   console.log(`Nothing differs from ${base}, so no test ran.`)
   process.exit(0)
 }
-const { folders, isRepository } = affectedBy(files, workspaces())
+const folders = affectedSince(base)
+/** Whether `test/services` must run, which installs the packages and follows the manual. */
+const isRepository = files.some(
+  (file) => /\/(package\.json|README\.md)$/.test(file) || !/^(apps|packages)\/[^/]+\//.test(file),
+)
 console.log(`Changes since ${base} affect: ${[...folders, 'test'].join(', ')}`)
 
 // Vitest matches a filter anywhere in a path, so the tests at the root are named one by one.
