@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 
 type Ranges = Readonly<Record<string, string>>
 
@@ -24,6 +24,10 @@ export const published: readonly PublishedPackage[] = globSync(
     const manifest = JSON.parse(readFileSync(path, 'utf8')) as PublishedPackage
     return 'private' in manifest ? [] : [{ ...manifest, folder: dirname(path) }]
   })
+
+export const libraries: readonly PublishedPackage[] = published.filter(
+  ({ folder }) => basename(dirname(folder)) === 'packages',
+)
 
 /** What a program can import of a package. Paths with a `*` are left out. */
 export function entryPointsOf({ name, exports = {} }: PublishedPackage): readonly string[] {

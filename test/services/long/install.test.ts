@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe } from 'vitest'
 import { published } from '../../published.ts'
 import { oneLineCases } from '../one-line.ts'
 import { OutsideProject, pack } from '../outside-project.ts'
+import { installedRaceCase } from './installed-race.ts'
 
 const directory = await temporaryDirectory('lockstep-install-')
 
@@ -16,6 +17,7 @@ describe('an install from a git URL', () => {
   const url = `git+${pathToFileURL(join(import.meta.dirname, '../../..')).href}`
   beforeAll(() => project.installAllInOne(url), 900_000)
   oneLineCases(project)
+  installedRaceCase(project)
 })
 
 describe('an install of each package from its own tarball', () => {

@@ -24,7 +24,7 @@ function search(flags) {
 }
 
 describe.skipIf(!hasServer('mariadb') || !hasServer('redis'))(
-  'the shop of lockstep init',
+  'the shop of lockstep init, on MariaDB or MySQL',
   { timeout: 2_400_000 },
   () => {
     test('oversells in a pause without its fence', async () => {

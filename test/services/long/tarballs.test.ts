@@ -7,8 +7,7 @@ import { temporaryDirectory } from '@lockstep/servers'
 import { publint } from 'publint'
 import { build } from 'vite'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { entryPointsOf, examplesOf, promisedBy, published } from '../published.ts'
-import { oneLineCases } from './one-line.ts'
+import { entryPointsOf, examplesOf, libraries, promisedBy, published } from '../../published.ts'
 import {
   machineNode,
   OutsideProject,
@@ -16,11 +15,11 @@ import {
   pack,
   packAllInOne,
   tarballIn,
-} from './outside-project.ts'
+} from '../outside-project.ts'
+import { installedRaceCase } from './installed-race.ts'
 
 const directory = await temporaryDirectory('lockstep-tarballs-')
 const project = new OutsideProject(join(directory.path, 'all'))
-const libraries = published.filter(({ folder }) => basename(dirname(folder)) === 'packages')
 const entryPoints = libraries.flatMap(entryPointsOf)
 
 beforeAll(async () => {
@@ -50,7 +49,7 @@ test.each(published)('publint finds no fault in the tarball of $name', async (on
 })
 
 describe('the all-in-one tarball', () => {
-  oneLineCases(project)
+  installedRaceCase(project)
 
   test.each(published)('has the same files as the tarball of $name', async (one) => {
     const own = await project.run('tar', '--list', '--file', tarballIn(directory.path, one))
@@ -61,21 +60,6 @@ describe('the all-in-one tarball', () => {
 })
 
 describe('every entry point', () => {
-  test.each([
-    ['module', 'await import'],
-    ['commonjs', 'require'],
-  ])('loads in a program of the type %s', async (type, load) => {
-    const code = `for (const name of process.argv.slice(1)) if (${load}(name)) console.log(name)`
-    const loaded = await project.run(
-      machineNode,
-      `--input-type=${type}`,
-      '-e',
-      code,
-      ...entryPoints,
-    )
-    expect(loaded.split('\n')).toEqual(entryPoints)
-  })
-
   test('has types that a strict compiler accepts', async () => {
     const lines = entryPoints.map((name, i) => `export * as entry${i} from '${name}'`)
     expect(await typeErrorsOf(await project.write('all.ts', lines.join('\n')))).toBe('')

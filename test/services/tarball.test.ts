@@ -1,0 +1,26 @@
+/** The all-in-one tarball installs, imports and starts. `long/tarballs.test.ts` has its types, examples and single packages. */
+import { join } from 'node:path'
+import { temporaryDirectory } from '@lockstep/servers'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { entryPointsOf, libraries } from '../published.ts'
+import { oneLineCases } from './one-line.ts'
+import { machineNode, OutsideProject, packAllInOne } from './outside-project.ts'
+
+const directory = await temporaryDirectory('lockstep-tarball-')
+const project = new OutsideProject(join(directory.path, 'all'))
+const entryPoints = libraries.flatMap(entryPointsOf)
+
+beforeAll(async () => project.installAllInOne(await packAllInOne(directory.path)), 1_200_000)
+
+afterAll(() => directory.remove())
+
+oneLineCases(project)
+
+test.each([
+  ['module', 'await import'],
+  ['commonjs', 'require'],
+])('every entry point loads in a program of the type %s', async (type, load) => {
+  const code = `for (const name of process.argv.slice(1)) if (${load}(name)) console.log(name)`
+  const loaded = await project.run(machineNode, `--input-type=${type}`, '-e', code, ...entryPoints)
+  expect(loaded.split('\n')).toEqual(entryPoints)
+})
