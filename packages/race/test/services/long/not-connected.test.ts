@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { deployProbe, probeCommand } from '../probe.ts'
 
 describe.skipIf(!hasServer('mariadb'))(
-  'a service that never connects',
+  'a service that never connects to MariaDB or MySQL',
   { timeout: 120_000 },
   () => {
     test('gets no request but "ready"', async () => {
