@@ -152,7 +152,7 @@ describe('the toy protocol in the README of the simulator', () => {
     const raft = await printedBy(
       'npx lockstep explore raft --flaw vote-without-sync --search votes',
     )
-    expect(raft).toContain("violated (rule 'election safety'), as expected")
+    expect(raft).toContain('violated by election safety, as expected')
     expect(output + raft).not.toContain('Not seen')
   })
 

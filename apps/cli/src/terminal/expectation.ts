@@ -12,15 +12,19 @@ export function expectationOf(flaws: readonly string[]): Expectation {
   return { is: flaws.length > 0 ? 'violated' : 'holds' }
 }
 
-/** A verdict in a few words. A rule's name is quoted, because it may be a claim, such as 'nothing oversold'. */
+/**
+ * A verdict in a few words, for which scripts search. Only a name that begins with a negation is quoted, because
+ * 'violated by nothing oversold' reads as its opposite.
+ */
 export function verdictText(verdict: Verdict): string {
   if (verdict.is === 'holds') return 'holds'
-  return verdict.is === 'violated' ? `violated (rule '${verdict.by}')` : `unknown ('${verdict.by}')`
+  const rule = /^no(?:thing)? /.test(verdict.by) ? `the rule '${verdict.by}'` : verdict.by
+  return `${verdict.is} by ${rule}`
 }
 
 /** Names the verdict that was not reached. */
 export function expectationText(is: Verdict['is']): string {
-  return `the expected verdict is '${is}'`
+  return `it should be: ${is}`
 }
 
 /** Says why a verdict is not the expected one; `undefined` if it is. */
@@ -32,7 +36,7 @@ export function mismatchOf(
 ): string | undefined {
   if (verdict.is !== expected.is) return expectationText(expected.is)
   if (verdict.is === 'violated' && expected.by !== undefined && verdict.by !== expected.by) {
-    return `the rule '${expected.by}' was expected to fail`
+    return `it should be violated by: ${expected.by}`
   }
   const missing = experiment?.marks?.find((mark) => !marks.has(mark))
   return missing === undefined ? undefined : `the run never reached: ${missing}`

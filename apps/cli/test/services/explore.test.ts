@@ -34,7 +34,7 @@ describe('explore', () => {
     [
       '--depth 1',
       0,
-      /unknown \('explore'\), no violation found[^]*Complete up to depth 1[^]*half-log: complete/,
+      /unknown by explore, no violation found[^]*Complete up to depth 1[^]*half-log: complete/,
     ],
     [
       '--search votes --search two-voters',
@@ -47,12 +47,8 @@ describe('explore', () => {
       /swarm found no violation in 1 run[^]*--seed 1 --steps \d+[^]*injected: /,
     ],
     ['--search vote', 2, /no search 'vote'. It has: bootstrap/],
-    [
-      '--flaw vote-twice --bound cuts=0',
-      1,
-      /no violation found, but the expected verdict is 'violated'/,
-    ],
-    ['--bound bootstraps=0', 1, /unknown \('explore'\)[^]*never reached.*'became leader'/],
+    ['--flaw vote-twice --bound cuts=0', 1, /no violation found, but it should be: violated/],
+    ['--bound bootstraps=0', 1, /unknown by explore[^]*never reached.*'became leader'/],
     ['--bound laps=1', 2, /no bound 'laps'. It has: nodes/],
     ['--nodes 0', 2, /nodes: expected at least 1/],
     ['--set voter=2', 2, /config.voter/],

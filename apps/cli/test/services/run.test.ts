@@ -69,7 +69,7 @@ describe('run', () => {
   test('a verdict that is not the expected one ends with exit code 1 and the reason', async () => {
     // In a calm run no node is asked twice for its vote, so the flaw changes nothing.
     const { code, stdout } = await lockstep(['run', experiment, '--flaw', 'vote-without-sync'])
-    expect(stdout).toContain("the expected verdict is 'violated'")
+    expect(stdout).toContain('it should be: violated')
     expect(code).toBe(1)
   })
 
@@ -114,5 +114,5 @@ test('list names every experiment and every flaw, also as JSON', async () => {
 
 test("a rule's name is not read as a part of the verdict", async () => {
   const { stdout } = await lockstep('run --new shop --set fence=false --failure pause'.split(' '))
-  expect(stdout).toContain("violated (rule 'nothing oversold')")
+  expect(stdout).toContain("violated by the rule 'nothing oversold'")
 })
