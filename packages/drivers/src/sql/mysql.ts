@@ -17,7 +17,7 @@ import { bind } from './parameters/mysql-binding.ts'
 import { numericCallsIn, type Select } from './parameters/mysql-orderings.ts'
 import { Repertoire } from './parameters/mysql-repertoire.ts'
 import { syntaxOf } from './parameters/mysql-syntax.ts'
-import { refuseNonValues } from './parameters/non-values.ts'
+import { checkNonValues } from './parameters/non-values.ts'
 import type { SqlConnection, SqlDriver, SqlRunner, SqlValue, TextRow } from './port.ts'
 import { asText } from './text-rows.ts'
 import { isBefore, serverOf, type SqlServer } from './versions.ts'
@@ -194,7 +194,7 @@ function runnerOf(client: MysqlClient, known: Known): SqlRunner {
     return infersTypes(known)
   }
   const send = async (sql: string, values: readonly SqlValue[]): Promise<MysqlReply> => {
-    refuseNonValues(values, 'mysql')
+    checkNonValues(sql, values, 'mysql')
     // Not every statement can be prepared.
     if (values.length === 0 || client.execute === undefined)
       return client.query(statementOf(sql), [...values] as string[])

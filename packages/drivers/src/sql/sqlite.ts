@@ -5,7 +5,7 @@ import { sqliteRisks } from '../server-risks.ts'
 import type { Autocommit, SqlAdapter } from './adapter.ts'
 import { CommonDriver, driverFor } from './common-driver.ts'
 import { sqlFailureOf } from './failures.ts'
-import { refuseNonValues } from './parameters/non-values.ts'
+import { checkNonValues } from './parameters/non-values.ts'
 import type { Row, SqlDriver, SqlResult, SqlRunner, SqlValue, TextRow } from './port.ts'
 import { asText } from './text-rows.ts'
 import { serverOf } from './versions.ts'
@@ -149,7 +149,7 @@ function runnersOf(
     dialect: 'sqlite',
     query: (sql, values = []) => retryWhileBusy(() => asText(run(prepareCached(sql), values))),
     async execute(sql, values = []) {
-      refuseNonValues(values, 'sqlite')
+      checkNonValues(sql, values, 'sqlite')
       readsBigInts ??=
         typeof Object.values(client.prepare('select 1').all()[0] ?? {})[0] === 'bigint'
       const statement = client.prepare(sql)

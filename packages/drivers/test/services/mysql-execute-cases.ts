@@ -123,11 +123,23 @@ export function executeCases(poolOf: () => Pool): void {
     expect((await Promise.all(found)).map((rows) => rows.length)).toEqual([2, 2, 1])
   })
 
-  test('a boolean finds itself in JSON', async () => {
+  test('a boolean finds itself in JSON, and the 1 that earlier releases have stored', async () => {
     await driver.execute('create table flags (doc json)')
-    await driver.execute("insert into flags values (json_object('a', ?))", [true])
+    await driver.execute("insert into flags values (json_object('a', ?)), (json_object('a', 1))", [
+      true,
+    ])
     const sql = "select 1 from flags where json_extract(doc, '$.a') = ?"
-    expect(await rowsOf(sql, [true])).toHaveLength(1)
+    expect(await rowsOf(sql, [true])).toHaveLength(2)
+  })
+
+  test('a bigint is the value of an ENUM or JSON column, and NaN finds no row', async () => {
+    await driver.execute("create table graded (grade enum('2', '1'), doc json)")
+    await driver.execute('insert into graded values (null, null)')
+    await driver.execute('update graded set grade = ?, doc = ?', [2n, 2n])
+    await driver.execute('insert into graded (grade, doc) values (?, ?), (?, ?)', [2n, 2n, 2n, 2n])
+    await driver.execute('insert into graded select ?, ?', [2n, 2n])
+    expect(await rowsOf('select 1 from graded where grade = ?', ['2'])).toHaveLength(4)
+    expect(await rowsOf('select 1 from graded where doc + 0 = ?', [Number.NaN])).toEqual([])
   })
 
   test('an insert ID is exact up to 2^64', async () => {

@@ -104,8 +104,8 @@ export function literalCases(poolOf: (options?: PoolOptions) => Pool): void {
 
   test.for([
     ['a stored value', storing('code', 'money', 'amount'), anything, literalOf],
-    ['a bit field', storing('bits'), integers, String],
-    ['an argument', textUses, anything, literalOf],
+    ['a bit field', storing('bits'), integers.map(Number), String],
+    ['an argument', textUses, anything.filter((value) => typeof value !== 'boolean'), literalOf],
     [
       'a string',
       selecting(

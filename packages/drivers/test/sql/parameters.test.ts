@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { mysqlDriver, type SqlValue } from '../../src/index.ts'
 
 const runs = { seed: 1 }
@@ -58,12 +58,12 @@ test('a decimal string keeps every digit as a number, and is cast only where a n
   await fc.assert(property, { ...runs, numRuns: 300 })
 })
 
-test('a stored integer is cast to a type that holds it', async () => {
+test('an integer argument is cast to a type that holds it', async () => {
   const edges = fc.constantFrom(2n ** 63n - 1n, 2n ** 63n, -(2n ** 63n), -(2n ** 63n) - 1n, 2 ** 60)
   const property = fc.asyncProperty(fc.oneof(edges, fc.maxSafeInteger()), async (value) => {
     const type = -(2n ** 63n) <= value && value < 2n ** 63n ? 'signed' : 'decimal(65, 0)'
-    expect(await sentFor('update t set a = ?', [value])).toEqual({
-      sql: `update t set a = cast(? as ${type})`,
+    expect(await sentFor('update t set a = hex(?)', [value])).toEqual({
+      sql: `update t set a = hex(cast(? as ${type}))`,
       values: [String(BigInt(value))],
     })
   })
@@ -71,7 +71,7 @@ test('a stored integer is cast to a type that holds it', async () => {
 })
 
 test('values of different types share no prepared statement', async () => {
-  const values = ['010', true, 1, 0.5, 1e300, new Date(0), Uint8Array.of(1)]
+  const values = ['010', true, 0.5, 1e300, new Date(0), Uint8Array.of(1)]
   const sent = await Promise.all(
     values.map((value) => sentFor('insert into t values (?)', [value])),
   )
@@ -121,3 +121,11 @@ test.for([Number.NaN, Infinity, new Date(Number.NaN), new Date(8e15)])(
       })
   },
 )
+
+test('a lookup of NaN runs, with one warning', async () => {
+  const warning = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
+  onTestFinished(() => warning.mockRestore())
+  for (const sql of ['select coalesce(a, ?) from t', 'update t set a = 1 where id = ?'])
+    expect((await sentFor(sql, [Number.NaN])).values).toEqual([Number.NaN])
+  expect(warning).toHaveBeenCalledOnce()
+})

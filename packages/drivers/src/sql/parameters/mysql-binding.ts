@@ -11,7 +11,6 @@ import { hexLiteral } from '../mysql-formats.ts'
 import type { SqlValue } from '../port.ts'
 import { type Edit, singleComparisons } from './mariadb-lists.ts'
 import type { Placeholder, Role, Syntax } from './mysql-syntax.ts'
-import { nonValueError } from './non-values.ts'
 import { decimalTypeOf, exactTypeOf, numeralOf } from './numerals.ts'
 
 /** What only the server knows about a statement and its values. */
@@ -32,16 +31,13 @@ export interface Bound {
 /** What replaces a placeholder. A literal has no value. */
 type Binding = readonly [sql: string] | readonly [sql: string, value: SqlValue]
 
-/** @throws {DriverError} `invalid-parameter` for an infinity that could be stored. */
 export function bind(syntax: Syntax, values: readonly SqlValue[], facts: ServerFacts): Bound {
   const { sql, placeholders } = syntax
   // The server reports the mismatch.
   if (placeholders.length !== values.length) return { sql, values }
   const edits = facts.infersTypes ? [] : singleComparisons(syntax, values)
   const sent = values.flatMap((value, position) => {
-    const placeholder = placeholders[position] as Placeholder
-    if (isStorableInfinity(value, placeholder, syntax)) throw nonValueError(value, position)
-    const { at, role, call } = placeholder
+    const { at, role, call } = placeholders[position] as Placeholder
     const [text, ...bound]: Binding = facts.unencodable.has(value)
       ? [` ${hexLiteral(String(value))} `]
       : bindingOf(value, facts.numericCalls.has(call) ? 'operand' : role)
@@ -53,25 +49,11 @@ export function bind(syntax: Syntax, values: readonly SqlValue[], facts: ServerF
   return { sql: edited(sql, edits), values: sent }
 }
 
-/** An infinity works as an open bound: in a comparison, as a limit, and in the call that never chooses it. */
-function isStorableInfinity(
-  value: SqlValue,
-  { role, call, at }: Placeholder,
-  { sql }: Syntax,
-): boolean {
-  if (typeof value !== 'number' || Number.isFinite(value) || role === 'compared') return false
-  if (role === 'limit') return value < 0
-  return (
-    call === undefined || /least\s*$/i.test(sql.slice(0, sql.lastIndexOf(call, at))) !== value > 0
-  )
-}
-
 function bindingOf(value: SqlValue, role: Role): Binding {
   if (typeof value === 'string') return stringBinding(value, role)
   if (typeof value === 'number' || typeof value === 'bigint') return numberBinding(value, role)
-  // MySQL compares only the keyword with a boolean in JSON.
-  if (typeof value === 'boolean' && role === 'compared') return [`${value} `]
-  if (typeof value === 'boolean') return ['(cast(? as signed) is true)', value ? '1' : '0']
+  // It is 1 or 0 in JSON too, as with Connector/J. Stored documents hold these numbers, which `true` does not match.
+  if (typeof value === 'boolean') return ['cast(? as signed)', value ? '1' : '0']
   if (value instanceof Uint8Array) return ['cast(? as binary)', value]
   return value instanceof Date ? ['? /* date */', value] : ['?', value]
 }
@@ -84,13 +66,15 @@ function numberBinding(value: number | bigint, role: Role): Binding {
   const isReturned = role === 'returned' || role === 'united'
   if (typeof value === 'bigint') {
     // A string is compared exactly with any column. A number and a `VARCHAR` would be two doubles, without an index.
-    const staysString = role === 'compared' || isReturned
+    // An `ENUM` would store the member at that position, and MySQL's `JSON` refuses a number.
+    const staysString = role === 'compared' || role === 'stored' || isReturned
     return (staysString ? undefined : exactBinding(numeral, role)) ?? ['?', value]
   }
   // MySQL compares an infinity wrongly.
-  if (!Number.isFinite(value)) return ['(? + 0e0)', Math.sign(value) * Number.MAX_VALUE]
+  if (Math.abs(value) === Infinity) return ['(? + 0e0)', Math.sign(value) * Number.MAX_VALUE]
   // A `DECIMAL` would come back as a string. Above 2^53, only a number that is stored needs all its digits.
-  const isExact = Math.abs(value) <= (role === 'other' ? 1e20 : Number.MAX_SAFE_INTEGER)
+  const isExact =
+    Math.abs(value) <= (role === 'stored' || role === 'other' ? 1e20 : Number.MAX_SAFE_INTEGER)
   return (
     (isExact && !isReturned ? exactBinding(numeral, role) : undefined) ?? ['? /* double */', value]
   )

@@ -19,6 +19,8 @@ export type Role =
   | 'returned'
   /** The same in a `UNION`. */
   | 'united'
+  /** The whole value of a column, in an assignment or an inserted row. */
+  | 'stored'
   | 'other'
 
 /** A token in lower case, and its offset in the statement. */
@@ -133,12 +135,21 @@ function roleOf(texts: readonly string[], term: Term): Finding {
   if (arithmetic.has(before) || arithmetic.has(after)) return ['operand']
   if (comparesPrevious.has(after)) return ['compared']
   const isAssigned = (clause === 'set' || clause === 'update') && equals === first - 1
-  if (isAssigned || after === 'collate' || after === 'is') return ['other']
+  if (after === 'collate' || after === 'is') return ['other']
+  if (isAssigned) return ['stored']
   if (comparesNext.has(before)) return ['compared']
   if (clause === 'by' && first === last && (before === 'by' || before === ',')) return ['constant']
   if (!beginsItem.has(before)) return ['other']
+  if (isInserted(texts, term)) return ['stored']
   if (outer !== undefined) return roleOfItem(texts, outer, commas)
   return [clause === 'select' ? 'returned' : 'other']
+}
+
+/** Whether an item belongs to the row of an insert, after its `VALUES` or in its only `SELECT`. */
+function isInserted(texts: readonly string[], { position, outer }: Term): boolean {
+  if (texts[0] !== 'insert' && texts[0] !== 'replace') return false
+  if (outer === undefined) return position.clause === 'select' && !texts.includes('union')
+  return outer.outer === undefined && outer.position.clause === ''
 }
 
 function isTested(texts: readonly string[], { last, position, outer }: Term): boolean {
