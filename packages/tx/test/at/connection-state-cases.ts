@@ -46,6 +46,19 @@ export function connectionStateHolds(database: LivingDatabase): void {
       await expect(commit(insert, `select ${call}`)).rejects.toMatchObject({ code: 'cannot-undo' })
     })
 
+    test.each(database.dialect === 'postgres' ? lost : [])(
+      '%s works while nothing has been written since nextval',
+      async (call) => {
+        const rows = await commit(
+          'insert into purchase (buyer) values (0)',
+          "select 1, nextval('purchase_id_seq')",
+          'select 1',
+          `select ${call} = ${own} as same`,
+        )
+        expect(rows).toEqual([{ same: true }])
+      },
+    )
+
     if (database.dialect !== 'mysql') return
 
     test('each keeps its variables and named locks', async () => {

@@ -12,6 +12,7 @@ import { type AtOptions, isRowLocked, whenUnlocked } from '../../local/lock-wait
 import { notifies, notifiersIn } from '../../local/postgres/notifications.ts'
 import { outboxRefusal } from '../outbox-refusal.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
+import { LastvalGuard } from './lastval-guard.ts'
 import { withGlobalLockCheck, checkForm, textOfStatement } from './global-lock-check.ts'
 import { sqlStates } from './schema.ts'
 
@@ -36,8 +37,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   readonly #mutex = new Semaphore()
   /** Our savepoint is `fresh` until a statement follows it, then `used`, or `covered` by one of the application. */
   #savepoint: 'fresh' | 'used' | 'covered' = 'fresh'
-  /** Whether an undo record may have taken the session's latest value of a sequence. */
-  #mayHaveRecorded = false
+  readonly #lastval = new LastvalGuard()
   /** The final statement. Once it is sent, something may be committed. */
   #ending: Promise<unknown> | undefined
 
@@ -175,25 +175,13 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     throw new TxError('cannot-undo', text)
   }
 
-  #refuseLastval(sql: string): void {
-    const calls =
-      /\blastval"?\s*\(/i.test(sql) && this.#local.findStatement.names(sql).includes('lastval')
-    if (calls && (this.#mayHaveRecorded || /;\s*\S/.test(sql))) {
-      const text =
-        "under AT, lastval() would return the number of an undo record. Use RETURNING, or currval('sequence')"
-      throw new TxError('cannot-undo', text)
-    }
-    // Any other statement may write, if only by a function.
-    this.#mayHaveRecorded = !/^\s*select\s+(?:next|last)val\s*\([^;,]*$/i.test(sql)
-  }
-
   /** Refuses DDL before it runs. The prepare function (`lockstep.promise`) finds DDL that ran inside a function. */
   #admit(sql: string): void {
     const refusal = this.#local.refusalOf(sql)
     if (refusal !== undefined) throw refusal
     if (sql.startsWith('insert into lockstep_outbox ')) throw outboxRefusal()
     this.#refuseNotification(sql, [])
-    this.#refuseLastval(sql)
+    this.#lastval.admit(sql, () => this.#local.findStatement.names(sql))
     const word = this.#local.findStatement(sql, definition)
     if (word === undefined) return
     const text = `${word.toUpperCase()} cannot be undone. Change the schema outside of the transaction`
