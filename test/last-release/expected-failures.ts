@@ -1,0 +1,67 @@
+import type { ExpectedFailure } from './verdict.ts'
+
+/** The tests of the last release that must fail today. README.md says which reasons are acceptable. */
+export const expectedFailures: readonly ExpectedFailure[] = [
+  {
+    file: 'apps/cli/test/vary.slow.test.ts',
+    tests: [
+      'Ctrl-C prints the runs that have ended, and says that there are more',
+      'an unknown figure is refused after one run, and an absent operation is named',
+    ],
+    reason:
+      "They spy on a lab in the command's own thread. The runs now take place in worker threads.",
+  },
+  {
+    file: 'apps/playground/test/search/lesson-search.test.ts',
+    tests: [
+      'each topic of the syllabus finds its lesson among the first three',
+      'each other spelling finds its lesson among the first three',
+    ],
+    reason:
+      "The ranking of lessons is not promised. A chapter's topic now finds its new opening lesson first.",
+  },
+  {
+    file: 'packages/framework/test/transactions/limits.test.ts',
+    tests: [
+      'the limits of transactional work > the attributes {"timeout":5} would have no effect, and are refused',
+      'the limits of transactional work > the attributes {"rollbackFor":[null]} would have no effect, and are refused',
+      'the limits of transactional work > the attributes {"mode":"xa"} would have no effect, and are refused',
+      'the limits of transactional work > the attributes {"propagation":"never","timeoutMs":5} would have no effect, and are refused',
+    ],
+    reason: 'These attributes ran in 0.2.0. They run again, with a warning instead of a refusal.',
+  },
+  {
+    file: 'packages/patterns/test/creational/singleton-class.test.ts',
+    tests: ['a second copy of the module finds the same instance'],
+    reason: 'It loads a source file twice, but here both copies lead to the same module of today.',
+  },
+  {
+    file: 'packages/patterns/test/creational/singleton.test.ts',
+    tests: ['two copies of the module share the registered instance, and have their own lazy ones'],
+    reason: 'It loads a source file twice, but here both copies lead to the same module of today.',
+  },
+  {
+    file: 'packages/patterns/test/examples.slow.test.ts',
+    tests: ['every exported class, function and constant has an example'],
+    reason: "It checks the layout of the release's source, which is commented out here.",
+  },
+  {
+    file: 'packages/process/test/async/options.test.ts',
+    tests: ['{"clock":"redis://:secret@host"} is refused'],
+    reason: 'Only the wording differs: the refusal now gives the length of the string.',
+  },
+  {
+    file: 'packages/tx/test/at/sqlite.test.ts',
+    tests: ['of two wallets > a table that has changed is refused, until it has new triggers'],
+    reason: 'A new column no longer makes AT refuse a statement that leaves this column alone.',
+  },
+  {
+    file: 'packages/tx/test/at/sqlite.test.ts',
+    tests: [
+      'of two wallets > a table with a trigger of the program is refused',
+      'of two wallets > a forged undo record does not become a statement',
+    ],
+    reason:
+      'The test of the changed table fails before it drops its new column, so their inserts lack a value.',
+  },
+]
