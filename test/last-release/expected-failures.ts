@@ -3,6 +3,15 @@ import type { ExpectedFailure } from './verdict.ts'
 /** The tests of the last release that must fail today. README.md says which reasons are acceptable. */
 export const expectedFailures: readonly ExpectedFailure[] = [
   {
+    file: 'apps/cli/test/services/explore.test.ts',
+    tests: [
+      'explore > with --search votes --search two-voters ends with the code 0',
+      'explore > with --flaw vote-twice --bound cuts=0 ends with the code 1',
+    ],
+    reason:
+      "A bounded search said 'holds' even of a flawed protocol. It says 'no violation found', with the same exit code.",
+  },
+  {
     file: 'apps/cli/test/vary.slow.test.ts',
     tests: [
       'Ctrl-C prints the runs that have ended, and says that there are more',
