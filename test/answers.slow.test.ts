@@ -1,14 +1,14 @@
 /** The first sentence of experiments whose true answers are known from real servers. */
 import { labNamed, labs } from '@lockstep/playground/areas'
-import { figuresOf, run, withSettings } from '@lockstep/sim'
-import { openingScenario, metricsOf, notesOn, withFault } from '@lockstep/sim/internal'
+import { blankScenario, figuresOf, run, withSettings } from '@lockstep/sim'
+import { metricsOf, notesOn, withFault } from '@lockstep/sim/internal'
 import { expect, test } from 'vitest'
 
 async function experiment(name, settings, ...faults) {
   const lab = labNamed(name)
   const scenario = faults.reduce(
     (before, fault) => withFault(lab, before, { fault: { at: 6_000, lasts: true, ...fault } }),
-    withSettings(lab, openingScenario(lab), settings),
+    withSettings(lab, blankScenario(lab), settings),
   )
   const result = await run(lab, scenario)
   return { ...result, figures: figuresOf(lab, result) }

@@ -1,7 +1,6 @@
 /** What every lab's form shows, under each of its presets and in each lesson. */
 import { labs } from '@lockstep/playground/areas'
-import { settingsOf, withSettings } from '@lockstep/sim'
-import { openingScenario } from '@lockstep/sim/internal'
+import { blankScenario, settingsOf, withSettings } from '@lockstep/sim'
 import { describe, expect, test } from 'vitest'
 import { commonTranslationsZh } from '../packages/sim/src/lab/translations/zh.ts'
 
@@ -14,11 +13,11 @@ test.each([
   ['zk', { syncLimitMs: 100 }],
 ])('the new experiment of %s takes %j, as it did before it had a preset', (name, values) => {
   const lab = labs.find((one) => one.name === name)
-  expect(withSettings(lab, openingScenario(lab), values).config).toMatchObject(values)
+  expect(withSettings(lab, blankScenario(lab), values).config).toMatchObject(values)
 })
 
 describe.each(labs.map((lab) => [lab.name, lab]))('the form of %s', (_, lab) => {
-  const blank = openingScenario(lab)
+  const blank = blankScenario(lab)
   const presets = lab.form?.presets ?? []
   const experiments = [
     blank,

@@ -86,7 +86,7 @@ export function addRun(program: Command): void {
     .option('--json', 'print one JSON document')
     .addHelpText(
       'after',
-      '\nExamples:\n  lockstep run raft-leader-crash --seed 7\n  lockstep run raft --new --set like=etcd --set nodes=5\n  lockstep run shop --new --set lock=redis --failure pause\n  lockstep run raft-leader-crash --live',
+      '\nExamples:\n  lockstep run raft-leader-crash --seed 7\n  lockstep run raft --new --set nodes=5\n  lockstep run shop --new --set lock=redis --failure pause\n  lockstep run raft-leader-crash --live',
     )
     .action(runCommand)
 }

@@ -59,7 +59,10 @@ export function shownSettings(lab: Lab, scenario: Scenario): readonly Setting[] 
   const settings = settingsOf(lab, scenario)
   if (!settings.some(({ isHidden }) => isHidden)) return settings
   // A link from the command line starts from the blank experiment, and one from the page from its opening.
-  const starts = [blankScenario(lab), openingScenario(lab)]
+  const starts = [
+    blankScenario(lab),
+    ...(lab.form?.opening || lab.form?.designs ? [openingScenario(lab)] : []),
+  ]
   const usuals = starts.map((start) =>
     settingsOf(lab, usualScenario(lab, start, scenario, settings)),
   )

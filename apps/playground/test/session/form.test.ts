@@ -1,5 +1,4 @@
-import { withSettings } from '@lockstep/sim'
-import { openingScenario } from '@lockstep/sim/internal'
+import { blankScenario, withSettings } from '@lockstep/sim'
 import { expect, test } from 'vitest'
 import { labNamed, labs } from '../../src/areas.ts'
 import { edited } from '../../src/session/edits.ts'
@@ -8,7 +7,7 @@ import { errorResponse } from '../../src/session/localized-message.ts'
 import { withValues } from '../../src/session/setting-refusal.ts'
 
 const raft = labNamed('raft')
-const raftWith = (values) => withSettings(raft, openingScenario(raft), values)
+const raftWith = (values) => withSettings(raft, blankScenario(raft), values)
 
 test('the default site and that of the leader follow a new name, and a removal', () => {
   const three = raftWith({ 'sites.west': 1, 'sites.north': 1, leaderSite: 'east' })
@@ -36,7 +35,7 @@ test.each([true, false])('an old crash is listed as what hangUps: %s makes of it
 })
 
 test.each(labs)('the form of $name has no source name, and neither have its refusals', (lab) => {
-  const blank = openingScenario(lab)
+  const blank = blankScenario(lab)
   const shown = formCard(lab, blank).settings.filter(({ isHidden }) => isHidden !== true)
   expect(shown.filter(({ label }) => label === undefined)).toEqual([])
   const paths = shown.flatMap(({ name, label }) =>

@@ -32,7 +32,7 @@ export const form: Form<IdLabConfig, IdOp, IdValue> = {
   name: 'IDs',
   note: 'Each client asks one generator, and does not fail over.',
   // A generator in another continent must save its mark and renew its lease before either runs out.
-  opening: { scenario: { config: { markAheadMs: 500, leaseTtlMs: 1_500 } } },
+  blank: { config: { markAheadMs: 500, leaseTtlMs: 1_500 } },
   settings: [
     { name: 'nodes', label: 'Generators', isServers: true, values: [1, 2, 4] },
     {

@@ -1,14 +1,20 @@
 /** The presets against what Redisson, Redis and Sentinel do. */
 import type { TimedFault } from '@lockstep/process'
-import { figuresOf, run, type SettingValue, settingsOf, withSettings } from '@lockstep/sim'
-import { openingScenario } from '@lockstep/sim/internal'
+import {
+  blankScenario,
+  figuresOf,
+  run,
+  type SettingValue,
+  settingsOf,
+  withSettings,
+} from '@lockstep/sim'
 import { expect, test } from 'vitest'
 import { lockLab } from '../../src/lab/lab.ts'
 
 type Settings = Readonly<Record<string, SettingValue>>
 
 async function experiment(settings: Settings, ...faults: readonly TimedFault[]) {
-  const scenario = withSettings(lockLab, openingScenario(lockLab), { healMs: 4_000, ...settings })
+  const scenario = withSettings(lockLab, blankScenario(lockLab), { healMs: 4_000, ...settings })
   const result = await run(lockLab, { ...scenario, faults })
   const marks = [...result.trace.events()].filter(({ kind }) => kind === 'mark')
   const firstMs = (mark: string): number | undefined => {
@@ -35,7 +41,7 @@ test.each<Settings>([{ leaseTime: 50 }, { slavesSyncTimeout: 5_000 }])(
   '%o is refused under its own name',
   (settings) => {
     const [path] = Object.keys(settings)
-    expect(() => withSettings(lockLab, openingScenario(lockLab), settings)).toThrow(
+    expect(() => withSettings(lockLab, blankScenario(lockLab), settings)).toThrow(
       expect.objectContaining({ path }),
     )
   },
@@ -124,6 +130,6 @@ test.each<Settings>([
   expect(await experiment({ ...settings, 'sites.west': 1, 'clients.west': 2 })).toMatchObject({
     failed: 0,
   })
-  const scenario = withSettings(lockLab, openingScenario(lockLab), settings)
+  const scenario = withSettings(lockLab, blankScenario(lockLab), settings)
   expect(settingsOf(lockLab, scenario).filter(({ label }) => label === undefined)).toEqual([])
 })

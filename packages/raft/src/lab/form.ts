@@ -2,7 +2,7 @@ import { worded } from '@lockstep/process'
 import type { Form, SettingDeclaration } from '@lockstep/sim'
 import { drawKeyOperation, keyLoadMix, keyLoadSettings, mustBeBelow } from '@lockstep/sim/internal'
 import type { LabOp, LabValue } from './judges.ts'
-import { electionTimeout, library, presets } from './presets.ts'
+import { electionTimeout, presets } from './presets.ts'
 import { rare } from './rare-settings.ts'
 import type { RaftLabConfig } from './work.ts'
 
@@ -46,7 +46,6 @@ const timeoutLimits: readonly SettingDeclaration<RaftLabConfig>[] = [
 /** Raft's new experiment. */
 export const form: Form<RaftLabConfig, LabOp, LabValue> = {
   name: 'Raft',
-  blank: { config: library.config },
   presets,
   settings: [
     {

@@ -142,11 +142,11 @@ const paper: Preset<RaftLabConfig> = {
   ],
 }
 
-export const library: Preset<RaftLabConfig> = {
+const lockstep: Preset<RaftLabConfig> = {
   name: 'lockstep',
   label: "Lockstep's library",
   // These timeouts leave room for a round trip between continents.
   config: { electionTimeoutMinMs: 300, electionTimeoutMaxMs: 600, attemptTimeoutMs: 400 },
 }
 
-export const presets: readonly Preset<RaftLabConfig>[] = [etcd, paper, library]
+export const presets: readonly Preset<RaftLabConfig>[] = [etcd, paper, lockstep]

@@ -1,10 +1,10 @@
 /** What the presets do beyond the rows that `lockstep bench fidelity` holds against etcd. */
-import { run, swarm, withSettings } from '@lockstep/sim'
-import { openingScenario, operationsIn } from '@lockstep/sim/internal'
+import { blankScenario, run, swarm, withSettings } from '@lockstep/sim'
+import { operationsIn } from '@lockstep/sim/internal'
 import { describe, expect, test } from 'vitest'
 import { raftLab } from '../../src/lab/lab.ts'
 
-const blank = { ...openingScenario(raftLab), healMs: 6_000 }
+const blank = { ...blankScenario(raftLab), healMs: 6_000 }
 const threeSites = {
   sites: { a: ['n1', 'c1'], b: ['n2', 'c2'], c: ['n3', 'c3'] },
   links: ['ab', 'ac', 'bc'].map((pair) => ({ between: pair.split(''), delayMs: 50 })),

@@ -1,4 +1,3 @@
-import type { Preset } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
 import { presetOf } from '../lab/preset.ts'
 import { mixOf } from '../load.ts'
@@ -11,11 +10,11 @@ import { blankTimeoutMs, withPreset } from './presets.ts'
 /** The load of a new experiment. It begins when the first election is over, also across sites. */
 const commonLoad: Load = { clients: 4, fromMs: 2_000, thinkMs: 50 }
 
-/** A lab's new experiment: one data centre with fast disks, a light load, no fault, and no preset. */
+/** A lab's new experiment: one data centre with fast disks, a light load, no fault, and its first preset. */
 export function blankScenario<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
 ): Scenario<Config, Op> {
-  return {
+  const blank: Scenario<Config, Op> = {
     v: 1,
     lab: lab.name,
     seed: 1,
@@ -40,14 +39,7 @@ export function blankScenario<Config, Op, Value>(
     quietMs: 2_000,
     ...lab.form?.blank,
   }
-}
-
-/** The blank experiment under a preset, by default the lab's first. */
-export function presetScenario(
-  lab: Lab,
-  preset: Preset | undefined = lab.form?.presets?.[0],
-): Scenario {
-  const blank = blankScenario(lab)
+  const [preset] = lab.form?.presets ?? []
   return preset === undefined ? blank : withPreset(lab, blank, preset)
 }
 
@@ -60,7 +52,7 @@ export function presetScenario(
 export function inLab(from: Lab, scenario: Scenario, to: Lab): Scenario {
   const isOwn = presetOf(from, scenario)?.checked === undefined
   const own = isOwn ? presetOf(to, {}) : undefined
-  const blank = presetScenario(to, own)
+  const blank = own === undefined ? blankScenario(to) : withPreset(to, blankScenario(to), own)
   const { seed, nodes, sites, links, faults, healMs, quietMs, finalReadsMs } = scenario
   const { defaultSite, leaderSite } = scenario
   const { mix = {}, ...load } = scenario.load ?? loadFor(scenario)

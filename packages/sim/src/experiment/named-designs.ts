@@ -2,7 +2,7 @@
 import type { NamedDesign } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
 import type { Scenario } from '../scenario.ts'
-import { presetScenario } from './blank.ts'
+import { blankScenario } from './blank.ts'
 import { type Design, designIn, partsOf } from './parts.ts'
 
 /** The setting that chooses a named design. As the only part of a table, it gives each of them a row. */
@@ -30,9 +30,9 @@ export function withDesign(lab: Lab, scenario: Scenario, design: NamedDesign): S
   return { ...scenario, config: { ...withoutParts(lab, scenario).config, ...partsIn(lab, design) } }
 }
 
-/** What the page opens as a new experiment. Programs and flags rely on `blankScenario`, so that keeps its design and settings. */
+/** What the page opens as a new experiment. Programs and flags rely on `blankScenario`, so that keeps its design. */
 export function openingScenario(lab: Lab): Scenario {
-  const opening = { ...presetScenario(lab), ...lab.form?.opening?.scenario }
+  const opening = { ...blankScenario(lab), ...lab.form?.opening?.scenario }
   const [first] = lab.form?.designs ?? []
   return first === undefined ? opening : withDesign(lab, opening, first)
 }

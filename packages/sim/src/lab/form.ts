@@ -132,7 +132,7 @@ export interface Form<Config = object, Op = unknown, Value = unknown> {
   readonly note?: string
   /** How the new experiment differs from the common one. */
   readonly blank?: Partial<Scenario<Config, Op>>
-  /** The page's new experiment starts as the first. A scenario without `like` counts as the one that has no `checked`. */
+  /** A new experiment starts as the first. A scenario without `like` counts as the one that has no `checked`. */
   readonly presets?: readonly Preset<Config>[]
   readonly settings?: readonly SettingDeclaration<Config>[]
   /** Throws a `ScenarioError` in the form's words if edited settings do not fit together. `like` is the chosen preset. */
@@ -152,7 +152,7 @@ export interface Form<Config = object, Op = unknown, Value = unknown> {
   /** How the page's first experiment differs from the new one, beside its design, and the moment that it shows first. */
   readonly opening?: {
     readonly scenario: Partial<Scenario<Config, Op>>
-    readonly atMs?: Milliseconds
+    readonly atMs: Milliseconds
   }
   /** One of them should have no faults, because the table of designs takes its latencies from that one. */
   readonly failures?: readonly Failure<Config, Op>[]

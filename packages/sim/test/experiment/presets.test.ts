@@ -1,5 +1,5 @@
 import { blankScenario, run, settingsOf, withSettings } from '@lockstep/sim'
-import { openingScenario, withFault } from '@lockstep/sim/internal'
+import { withFault } from '@lockstep/sim/internal'
 import fc from 'fast-check'
 import * as v from 'valibot'
 import { describe, expect, test } from 'vitest'
@@ -33,18 +33,12 @@ const lab = {
     recoveryMs: ({ waitMs }) => waitMs,
   },
 }
-const blank = openingScenario(lab)
+const blank = blankScenario(lab)
 const valuesOf = (scenario) =>
   Object.fromEntries(settingsOf(lab, scenario).map(({ name, value }) => [name, value]))
 const crash = { do: 'crash', node: 'n1', at: 6_000, lasts: true }
 
 describe('a preset', () => {
-  test('leaves the blank scenario alone, on whose settings programs rely', () => {
-    expect(blankScenario(lab)).toEqual(
-      blankScenario({ ...lab, form: { ...lab.form, presets: [] } }),
-    )
-  })
-
   test('is the first one in a new experiment, and our own in a scenario that names none', () => {
     expect(valuesOf(blank)).toMatchObject({ like: 'original', wait: 8, 'work.timeoutMs': 700 })
     expect(valuesOf({ ...blank, like: undefined, config: {} })).toMatchObject({ like: 'own' })

@@ -105,8 +105,8 @@ const rare: Declarations = [
 export const form: Form<TxLabConfig, TxOp, TxValue> = {
   name: 'Transactions',
   note: 'Each client asks one application. Only with a Raft log does it move to the one that coordinates.',
-  // No load has enough operations to empty such an account. A statement waits for its row, as in a real database.
-  blank: { config: { openingBalance: 1_000_000, unorderedShare: 0, lockWaitMs: 60_000 } },
+  // No load has enough operations to empty such an account.
+  blank: { config: { openingBalance: 1_000_000, unorderedShare: 0 } },
   presets,
   settings: [
     ...servers.map((one) => ({ ...one, isServers: true })),

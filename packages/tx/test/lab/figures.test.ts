@@ -1,6 +1,5 @@
 /** The figures of the simulator, against values that are derived by hand. Nothing here has jitter. */
-import { type Figures, figuresOf, run, type Scenario } from '@lockstep/sim'
-import { openingScenario } from '@lockstep/sim/internal'
+import { blankScenario, type Figures, figuresOf, run, type Scenario } from '@lockstep/sim'
 import { expect, test } from 'vitest'
 import { txLab } from '../../src/lab/lab.ts'
 
@@ -9,7 +8,7 @@ const [near, far, sync] = [2, 40, 3]
 
 /** One client whose XA transfers between the banks east and west do not overlap. */
 async function measured(placement: Pick<Scenario, 'sites' | 'links'>): Promise<Figures> {
-  const blank = openingScenario(txLab)
+  const blank = blankScenario(txLab)
   const result = await run(txLab, {
     ...blank,
     ...placement,

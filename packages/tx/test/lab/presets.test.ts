@@ -1,7 +1,14 @@
 /** The presets against what MySQL and Seata do. Times are derived from their statements, without jitter. */
 import type { TimedFault } from '@lockstep/process'
-import { figuresOf, run, type SettingValue, settingsOf, swarm, withSettings } from '@lockstep/sim'
-import { openingScenario } from '@lockstep/sim/internal'
+import {
+  blankScenario,
+  figuresOf,
+  run,
+  type SettingValue,
+  settingsOf,
+  swarm,
+  withSettings,
+} from '@lockstep/sim'
 import { describe, expect, test } from 'vitest'
 import { txLab } from '../../src/lab/lab.ts'
 
@@ -11,7 +18,7 @@ const exact = { 'net.delaySpreadMs': 0, 'disk.syncSpreadMs': 0 }
 const hotRow = { 'load.accounts': 1, 'load.clients': 8 }
 
 async function experiment(settings: Settings, faults: readonly TimedFault[] = [], is = 'holds') {
-  const scenario = withSettings(txLab, openingScenario(txLab), { healMs: 3_000, ...settings })
+  const scenario = withSettings(txLab, blankScenario(txLab), { healMs: 3_000, ...settings })
   const result = await run(txLab, { ...scenario, faults })
   const values = result.history.flatMap((event) => (event.type === 'ok' ? [event.value] : []))
   const reasons = new Set(
@@ -151,7 +158,7 @@ test.each<Settings>([
   { log: 'raft' },
   { textbook: 'seata' },
 ])('every setting has a label in both languages: %o', (settings) => {
-  const scenario = withSettings(txLab, openingScenario(txLab), settings)
+  const scenario = withSettings(txLab, blankScenario(txLab), settings)
   const declared = [txLab.form, ...(txLab.form?.presets ?? [])].flatMap(
     (one) => one?.settings ?? [],
   )

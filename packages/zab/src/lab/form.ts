@@ -85,7 +85,6 @@ export const form: Form<ZabLabConfig, LabOp, LabValue> = {
   ...ensembleForm,
   name: 'ZAB',
   note: 'In ZAB a get goes through the broadcast, so it costs as much as a write.',
-  blank: { config: library.config },
   presets: [
     {
       ...zooKeeper,

@@ -1,6 +1,5 @@
 /** What the presets do beyond the rows that `lockstep bench fidelity` holds against ZooKeeper. */
-import { run, settingsOf, swarm, withSettings } from '@lockstep/sim'
-import { openingScenario } from '@lockstep/sim/internal'
+import { blankScenario, run, settingsOf, swarm, withSettings } from '@lockstep/sim'
 import { describe, expect, test } from 'vitest'
 import { faults as profile } from '../../src/lab/settings.ts'
 import { zabLab } from '../../src/lab/lab.ts'
@@ -14,11 +13,7 @@ const threeSites = {
 }
 
 function experiment(lab, settings, fields) {
-  return run(lab, {
-    ...withSettings(lab, openingScenario(lab), settings),
-    healMs: 5_000,
-    ...fields,
-  })
+  return run(lab, { ...withSettings(lab, blankScenario(lab), settings), healMs: 5_000, ...fields })
 }
 
 const eventsOf = ({ trace }, wanted) => [...trace.events()].filter(({ name }) => name === wanted)
@@ -67,7 +62,7 @@ describe.each([
 })
 
 test('the limits count in ticks, and so do the bounds of a session', () => {
-  const edited = withSettings(treeLab, openingScenario(treeLab), { tickTime: 500 })
+  const edited = withSettings(treeLab, blankScenario(treeLab), { tickTime: 500 })
   expect(edited.config).toMatchObject({ syncLimitMs: 2_500, initLimitMs: 5_000 })
   expect(settingsOf(treeLab, edited).find(({ name }) => name === 'syncLimit').value).toBe(5)
   expect(sessionTimeoutOf(edited.config)).toBe(10_000)
@@ -84,7 +79,7 @@ test('the Java client leaves a frozen server after two thirds of its session', a
 })
 
 test("the Java client's reconnection holds under random faults", async () => {
-  const { config, work } = openingScenario(treeLab)
+  const { config, work } = blankScenario(treeLab)
   const scenario = {
     ...treeLab.scenario,
     config,

@@ -25,7 +25,6 @@ export const form: Form<TreeLabConfig, TreeLabOp, TreeLabValue> = {
   ...ensembleForm,
   name: 'ZooKeeper',
   note: "In ZooKeeper a get reads from the client's own server, so it may be stale.",
-  blank: { config: library.config },
   presets: [withJavaClient, library],
   settings: [
     ...ensembleSettings,
