@@ -12,10 +12,14 @@ export function expectationOf(flaws: readonly string[]): Expectation {
   return { is: flaws.length > 0 ? 'violated' : 'holds' }
 }
 
-/** A verdict in a few words. A rule's name is quoted, because it may be a claim, such as 'nothing oversold'. */
+/**
+ * A verdict in a few words, for which scripts search. Only a name that begins with a negation is quoted, because
+ * 'violated by nothing oversold' reads as its opposite.
+ */
 export function verdictText(verdict: Verdict): string {
   if (verdict.is === 'holds') return 'holds'
-  return verdict.is === 'violated' ? `violated (rule '${verdict.by}')` : `unknown ('${verdict.by}')`
+  const rule = /^no(?:thing)? /.test(verdict.by) ? `the rule '${verdict.by}'` : verdict.by
+  return `${verdict.is} by ${rule}`
 }
 
 /** Names the verdict that was not reached. */

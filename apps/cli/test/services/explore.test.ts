@@ -34,7 +34,7 @@ describe('explore', () => {
     [
       '--depth 1',
       0,
-      /unknown \('explore'\), no violation found[^]*Complete up to depth 1[^]*half-log: complete/,
+      /unknown by explore, no violation found[^]*Complete up to depth 1[^]*half-log: complete/,
     ],
     [
       '--search votes --search two-voters',
@@ -52,7 +52,7 @@ describe('explore', () => {
       1,
       /no violation found, but the expected verdict is 'violated'/,
     ],
-    ['--bound bootstraps=0', 1, /unknown \('explore'\)[^]*never reached.*'became leader'/],
+    ['--bound bootstraps=0', 1, /unknown by explore[^]*never reached.*'became leader'/],
     ['--bound laps=1', 2, /no bound 'laps'. It has: nodes/],
     ['--nodes 0', 2, /nodes: expected at least 1/],
     ['--set voter=2', 2, /config.voter/],

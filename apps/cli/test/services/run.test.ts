@@ -114,5 +114,5 @@ test('list names every experiment and every flaw, also as JSON', async () => {
 
 test("a rule's name is not read as a part of the verdict", async () => {
   const { stdout } = await lockstep('run --new shop --set fence=false --failure pause'.split(' '))
-  expect(stdout).toContain("violated (rule 'nothing oversold')")
+  expect(stdout).toContain("violated by the rule 'nothing oversold'")
 })

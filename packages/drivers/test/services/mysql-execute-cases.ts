@@ -123,11 +123,18 @@ export function executeCases(poolOf: () => Pool): void {
     expect((await Promise.all(found)).map((rows) => rows.length)).toEqual([2, 2, 1])
   })
 
-  test('a boolean finds itself in JSON', async () => {
+  test('a boolean finds itself in JSON, and the 1 that earlier releases have stored', async () => {
     await driver.execute('create table flags (doc json)')
-    await driver.execute("insert into flags values (json_object('a', ?))", [true])
+    await driver.execute("insert into flags values (json_object('a', ?)), (json_object('a', 1))", [
+      true,
+    ])
     const sql = "select 1 from flags where json_extract(doc, '$.a') = ?"
-    expect(await rowsOf(sql, [true])).toHaveLength(1)
+    expect(await rowsOf(sql, [true])).toHaveLength(2)
+  })
+
+  test('NaN finds no row', async () => {
+    await driver.execute('create table graded select 2 as grade')
+    expect(await rowsOf('select 1 from graded where grade = ?', [Number.NaN])).toEqual([])
   })
 
   test('an insert ID is exact up to 2^64', async () => {

@@ -105,7 +105,7 @@ export function literalCases(poolOf: (options?: PoolOptions) => Pool): void {
   test.for([
     ['a stored value', storing('code', 'money', 'amount'), anything, literalOf],
     ['a bit field', storing('bits'), integers, String],
-    ['an argument', textUses, anything, literalOf],
+    ['an argument', textUses, anything.filter((value) => typeof value !== 'boolean'), literalOf],
     [
       'a string',
       selecting(

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { mysqlDriver, type SqlValue } from '../../src/index.ts'
 
 const runs = { seed: 1 }
@@ -71,7 +71,7 @@ test('a stored integer is cast to a type that holds it', async () => {
 })
 
 test('values of different types share no prepared statement', async () => {
-  const values = ['010', true, 1, 0.5, 1e300, new Date(0), Uint8Array.of(1)]
+  const values = ['010', true, 0.5, 1e300, new Date(0), Uint8Array.of(1)]
   const sent = await Promise.all(
     values.map((value) => sentFor('insert into t values (?)', [value])),
   )
@@ -121,3 +121,11 @@ test.for([Number.NaN, Infinity, new Date(Number.NaN), new Date(8e15)])(
       })
   },
 )
+
+test('a lookup of NaN runs, with one warning', async () => {
+  const warning = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
+  onTestFinished(() => warning.mockRestore())
+  for (const sql of ['select coalesce(a, ?) from t', 'update t set a = 1 where id = ?'])
+    expect((await sentFor(sql, [Number.NaN])).values).toEqual([Number.NaN])
+  expect(warning).toHaveBeenCalledOnce()
+})
