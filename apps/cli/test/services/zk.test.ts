@@ -11,7 +11,7 @@ async function newestFirst(
   const disks: { id: string; last: number }[] = []
   for (const id of ['n1', 'n2', 'n3']) {
     const said = await zk('recover', id)
-    expect(said).toMatch(/^0 .*Say --accept-loss/s)
+    expect(said).toMatch(/^0 .*Pass --accept-loss/s)
     disks.push({ id, last: Number(/0x\w+/.exec(said)?.[0]) })
   }
   return disks.toSorted((a, b) => b.last - a.last).map(({ id }) => id)
