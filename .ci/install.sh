@@ -3,7 +3,7 @@
 # What a test needs and does not find on the machine fails instead of being skipped.
 export LOCKSTEP_REQUIRE=chromium,postgres,pgbouncer,mariadb,redis,zookeeper,etcd,etcdctl,setpriv
 LOCKSTEP_REQUIRE+=,kazoo,curator,spring,java,python
-LOCKSTEP_REQUIRE+=,firefox,webkit,nginx,openssl
+LOCKSTEP_REQUIRE+=,nginx,openssl
 # The same engine as Chromium's, without the cost of a window for each page.
 export LOCKSTEP_CHROMIUM=/usr/bin/chromium-headless-shell
 
@@ -14,7 +14,6 @@ conda=()
 unset LOCKSTEP_MYSQL_BIN
 
 debian=(chromium-headless-shell fonts-dejavu-core)
-debian+=(firefox-esr webkit2gtk-driver xvfb)
 debian+=(postgresql pgbouncer mariadb-server redis-server zookeeper etcd-server etcd-client)
 # The manual's proxy, and its certificate.
 debian+=(nginx openssl)

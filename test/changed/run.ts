@@ -54,4 +54,4 @@ const leftOut = [
   ...(isRepository ? [] : ['test/services, which installs the packages']),
   ...(isPage || !folders.includes('apps/playground') ? [] : ['the browser tests']),
 ]
-if (leftOut.length > 0) console.log(`Left to CI: ${leftOut.join('; ')}.`)
+console.log(`Left to CI: ${[...leftOut, 'the long tests, which only .ci/full runs'].join('; ')}.`)

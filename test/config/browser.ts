@@ -6,6 +6,7 @@ export default configOf({
   name: 'browser',
   root: 'apps/playground',
   include: ['test/browser/**/*.test.ts'],
+  exclude: ['test/browser/long/**'],
   globalSetup: ['../../test/config/bundle.ts'],
   // A browser waits for frames much of the time.
   maxWorkers: availableParallelism(),

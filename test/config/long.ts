@@ -1,13 +1,13 @@
 import { availableParallelism } from 'node:os'
 import services from './services.ts'
 
-/** The service tests that take too long for `.ci/run`: `npm run test:long`. */
+/** The service and browser tests that take too long for `.ci/run`: `npm run test:long`. */
 export default {
   ...services,
   test: {
     ...services.test,
     include: [
-      '{packages,apps}/*/test/services/long/**/*.test.ts',
+      '{packages,apps}/*/test/{services,browser}/long/**/*.test.ts',
       'test/services/long/**/*.test.ts',
     ],
     exclude: [],

@@ -40,7 +40,7 @@ describe.skipIf(!findChromium())('the live run of a lesson', () => {
 
   afterAll(() => playground.end())
 
-  // `services/labs.test.ts` kills a node of every lab.
+  // `services/long/labs.test.ts` kills a node of every lab.
   test('of raft starts a cluster that outlives a node', async () => {
     const lab = labNamed('raft')
     const lesson = healthyLessonOf(lab)

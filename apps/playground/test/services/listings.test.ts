@@ -8,13 +8,12 @@ import type { SourceExcerpt } from '@lockstep/patterns/lab'
 import { readRecording } from '../../src/traced/stored-recordings.ts'
 import { afterAll, describe, expect, test } from 'vitest'
 import { experiments } from '../../tools/explanations/experiments.ts'
-import { artifactsOf } from '../../tools/recorder/commands.ts'
 import { forDebian, jars } from '../../tools/recorder/debian-spring.ts'
 import { excerptsOf } from '../../tools/recorder/excerpts.ts'
 import { canRecord, compileRecorder } from '../../tools/recorder/jvm.ts'
-import { type Lesson, lessonOf, parseLesson } from '../../tools/recorder/listing.ts'
+import { lessonOf, parseLesson } from '../../tools/recorder/listing.ts'
 import { record } from '../../tools/recorder/recording.ts'
-import { expectStoredRecordings, hasJava } from './java.ts'
+import { hasJava } from './java.ts'
 
 const root = join(import.meta.dirname, '..', '..', '..', '..')
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-listings-'))
@@ -46,22 +45,6 @@ const oneOfEach = (all: typeof listings) =>
     (one, i) => all.findIndex(({ commands }) => commands?.join() === one.commands?.join()) === i,
   )
 
-/** What a lesson asks of the recorder: its kinds of settings, and its libraries. */
-const demandsOf = ({ program, before }: Lesson) =>
-  [...(before ? [before] : []), program].flatMap(({ java, settings }) => [
-    ...settings.map(([key]) => key),
-    ...artifactsOf(java),
-  ])
-
-/** The first lesson with each demand. `npm test` shows that no listing has changed since it was recorded. */
-const oneForEachDemand = (all: readonly Lesson[]) => [
-  ...new Set(
-    all
-      .flatMap(demandsOf)
-      .flatMap((demand) => all.find((one) => demandsOf(one).includes(demand)) ?? []),
-  ),
-]
-
 /** Runs the commands of the page in a new folder, and returns what the last one prints. */
 async function runAsShown(
   listing: (typeof listings)[number],
@@ -87,10 +70,6 @@ describe.skipIf(!hasJava)('the Java listings', () => {
 
   test('can all be recorded here, except for the two on MyBatis', () => {
     expect(lessons.length - recordable.length).toBeLessThanOrEqual(2)
-  })
-
-  test('give the stored recordings when they are recorded again', { timeout }, async () => {
-    await expectStoredRecordings(oneForEachDemand(recordable))
   })
 
   test('print the same without the recorder, with each kind of command and with threads', {

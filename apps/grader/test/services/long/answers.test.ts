@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { starterOf } from '../../src/card.ts'
-import { cards } from '../../src/cards.ts'
-import { readGraderMessage } from '../../src/grading/report-schema.ts'
-import { answers } from '../answers.ts'
-import { challengeOf, graded } from '../graded.ts'
+import { starterOf } from '../../../src/card.ts'
+import { cards } from '../../../src/cards.ts'
+import { readGraderMessage } from '../../../src/grading/report-schema.ts'
+import { answers } from '../../answers.ts'
+import { challengeOf, graded } from '../../graded.ts'
 
 /** A right answer must pass whichever seeds it meets. */
 const seeds = process.env['LOCKSTEP_LONG'] === '1' ? 3_000 : 4

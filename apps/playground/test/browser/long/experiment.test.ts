@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { findChromium, Playground } from './browser.ts'
-import { openTool, unfold } from './lab.ts'
+import { findChromium, Playground } from '../browser.ts'
+import { openTool, unfold } from '../lab.ts'
 
 const actionsMax = 13
 

@@ -6,15 +6,15 @@ import { createInterface } from 'node:readline'
 import { raftLab } from '@lockstep/raft/lab'
 import { temporaryDirectory } from '@lockstep/servers'
 import { afterAll, describe, expect, test } from 'vitest'
-import { stepsOf } from '../tutorial.ts'
-import { follow, titleOf } from './follow.ts'
+import { stepsOf } from '../../tutorial.ts'
+import { follow, titleOf } from '../follow.ts'
 
-const page = readFileSync(join(import.meta.dirname, '../../docs/operating.md'), 'utf8')
-const monitoring = readFileSync(join(import.meta.dirname, '../../docs/monitoring.md'), 'utf8')
+const page = readFileSync(join(import.meta.dirname, '../../../docs/operating.md'), 'utf8')
+const monitoring = readFileSync(join(import.meta.dirname, '../../../docs/monitoring.md'), 'utf8')
 
 describe('the page for operators', async () => {
   const directory = await temporaryDirectory('lockstep-operating-')
-  const PATH = `${join(import.meta.dirname, '../../node_modules/.bin')}:${process.env['PATH']}`
+  const PATH = `${join(import.meta.dirname, '../../../node_modules/.bin')}:${process.env['PATH']}`
   const shell = { cwd: directory.path, env: { ...process.env, PATH, NO_COLOR: '1' } }
 
   afterAll(async () => {

@@ -1,10 +1,10 @@
 import { startTcpProxy } from '@lockstep/servers'
 import type { Page } from 'playwright-core'
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
-import { builtPage, startServer } from '../../src/server/server.ts'
-import { en } from '../../src/texts/en.ts'
-import { drawSeldom, findChromium, Playground } from './browser.ts'
-import { choose, goLive, switchTo, traceHash, type, unfold } from './lab.ts'
+import { builtPage, startServer } from '../../../src/server/server.ts'
+import { en } from '../../../src/texts/en.ts'
+import { drawSeldom, findChromium, Playground } from '../browser.ts'
+import { choose, goLive, switchTo, traceHash, type, unfold } from '../lab.ts'
 
 const secret = 'the-secret-of-this-test'
 

@@ -1,8 +1,8 @@
 import { compareDesigns, run, type Scenario, shortScenario, swarm } from '@lockstep/sim'
 import { describe, expect, test } from 'vitest'
-import type { Design } from '../../src/lab/design.ts'
-import { shopLab } from '../../src/lab/lab.ts'
-import { covering, designs, isSafe, survivesCrashes } from '../lab/designs.ts'
+import type { Design } from '../../../src/lab/design.ts'
+import { shopLab } from '../../../src/lab/lab.ts'
+import { covering, designs, isSafe, survivesCrashes } from '../../lab/designs.ts'
 
 const isLong = process.env['LOCKSTEP_LONG'] === '1'
 

@@ -1,13 +1,13 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { labs, tracedAreas } from '../../src/areas.ts'
-import { type Chapter, chapters, coreLessons } from '../../src/course/course.ts'
-import { solutions } from '../../src/course/solutions.ts'
-import { experimentCards } from '../../src/session/cards.ts'
-import { zh as texts } from '../../src/texts/zh.ts'
-import { findChromium, Playground } from './browser.ts'
-import { type ExpectedStep, problemsOf } from './in-sight.ts'
-import { serveStatic } from './static-host.ts'
+import { labs, tracedAreas } from '../../../src/areas.ts'
+import { type Chapter, chapters, coreLessons } from '../../../src/course/course.ts'
+import { solutions } from '../../../src/course/solutions.ts'
+import { experimentCards } from '../../../src/session/cards.ts'
+import { zh as texts } from '../../../src/texts/zh.ts'
+import { findChromium, Playground } from '../browser.ts'
+import { type ExpectedStep, problemsOf } from '../in-sight.ts'
+import { serveStatic } from '../static-host.ts'
 
 const cards = experimentCards(labs, tracedAreas)
 

@@ -1,8 +1,8 @@
 import type { Fault } from '@lockstep/process'
 import { type Lab, nodeIds } from '@lockstep/sim'
 import { describe, expect, test } from 'vitest'
-import { labs } from '../../src/areas.ts'
-import { Page } from '../session/page.ts'
+import { labs } from '../../../src/areas.ts'
+import { Page } from '../../session/page.ts'
 
 /** All participants of the lab's own scenario, as reported to the page. */
 async function opened(lab: Lab): Promise<{ readonly page: Page; readonly ids: readonly string[] }> {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { challengeOf, graded } from '../graded.ts'
-import { nearMisses } from './near-misses.ts'
-import { abd, broadcast, counter, ids, paxos, rpc } from './other-styles.ts'
+import { challengeOf, graded } from '../../graded.ts'
+import { nearMisses } from '../near-misses.ts'
+import { abd, broadcast, counter, ids, paxos, rpc } from '../other-styles.ts'
 
 const seeds = process.env['LOCKSTEP_LONG'] === '1' ? 3_000 : 10
 

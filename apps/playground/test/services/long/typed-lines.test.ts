@@ -6,10 +6,10 @@ import { type Lab, personId, run, type Scenario } from '@lockstep/sim'
 import { belongsTo, historyCards } from '@lockstep/sim/internal'
 import { Visitor } from '@lockstep/testing/visitor'
 import { afterAll, beforeAll, expect, type TestContext, test, vi } from 'vitest'
-import { labNamed, labs } from '../../src/areas.ts'
-import { startServer } from '../../src/server/server.ts'
-import { messagesWithoutFate } from './message-fates.ts'
-import { comparable, typedLines } from './typed-lines.ts'
+import { labNamed, labs } from '../../../src/areas.ts'
+import { startServer } from '../../../src/server/server.ts'
+import { messagesWithoutFate } from '../message-fates.ts'
+import { comparable, typedLines } from '../typed-lines.ts'
 
 const patience = { timeout: 60_000, interval: 100 }
 /** Few processes, and sessions that no stall of the machine ends. */

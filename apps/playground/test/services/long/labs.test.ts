@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { liveCases } from '@lockstep/cluster/testing'
 import { describe, expect, test } from 'vitest'
-import { labNamed, labs } from '../../src/areas.ts'
-import { nodeProgram } from '../../src/node/program.ts'
+import { labNamed, labs } from '../../../src/areas.ts'
+import { nodeProgram } from '../../../src/node/program.ts'
 
 const living = labs.filter(({ live }) => live !== undefined)
 const simple = living.filter((lab) => lab.groups === undefined)
@@ -19,7 +19,7 @@ describe.concurrent.each(simple)('the lab $name', (lab) => {
 })
 
 test.concurrent('nodes that never give up a silent link fail the case', async () => {
-  const file = join(import.meta.dirname, 'heedless-node.ts')
+  const file = join(import.meta.dirname, '../heedless-node.ts')
   const [, , silence] = liveCases(labNamed('raft'), { ...nodeProgram('raft'), file })
   await expect(silence?.run()).rejects.toThrow('no operation succeeded after')
 }, 240_000)

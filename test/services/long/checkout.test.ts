@@ -6,9 +6,9 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { inDirectory } from '@lockstep/servers'
 import { afterAll, expect, test } from 'vitest'
-import { copyOfRepository } from './repository-copy.ts'
+import { copyOfRepository } from '../repository-copy.ts'
 
-const root = join(import.meta.dirname, '../..')
+const root = join(import.meta.dirname, '../../..')
 const run = promisify(execFile)
 
 const copy = await copyOfRepository('lockstep 学习笔记 (1) ')

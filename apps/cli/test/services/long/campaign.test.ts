@@ -10,12 +10,12 @@ import {
 import { Redis } from 'ioredis'
 import { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { withResults } from '../../src/campaign/open-results.ts'
-import { newCampaign } from '../../src/campaign/start.ts'
-import { cheapLab, failuresAmong } from '../campaign/cheap-lab.ts'
-import { type Started, startLockstep } from '../command.ts'
+import { withResults } from '../../../src/campaign/open-results.ts'
+import { newCampaign } from '../../../src/campaign/start.ts'
+import { cheapLab, failuresAmong } from '../../campaign/cheap-lab.ts'
+import { type Started, startLockstep } from '../../command.ts'
 
-const lab = join(import.meta.dirname, '../campaign/watched-lab.ts')
+const lab = join(import.meta.dirname, '../../campaign/watched-lab.ts')
 const patience = { timeout: 100_000, interval: 200 }
 const started: Started[] = []
 let cwd: string

@@ -3,8 +3,8 @@ import { createRequire } from 'node:module'
 import type { AxeResults } from 'axe-core'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { drawn, findChromium, Playground } from './browser.ts'
-import { views } from './views.ts'
+import { drawn, findChromium, Playground } from '../browser.ts'
+import { views } from '../views.ts'
 
 /** Names depend on the language and contrast on the theme, so two combinations cover all four. */
 const looks = [

@@ -17,8 +17,6 @@ const hasJava = isAvailable(
 )
 const directory = await temporaryDirectory('lockstep-java-')
 const protocols = challenges.filter(({ isProtocol }) => isProtocol)
-const isLong = process.env['LOCKSTEP_LONG'] === '1'
-const from = isLong ? undefined : join(import.meta.dirname, 'few-seeds.ts')
 const brisk = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC']
 
 const next = (code: string): string => `\n  Main(Node self) { self.on("Next", () -> { ${code} }); }`
@@ -64,7 +62,7 @@ const allTypes = `
 
 function gradedJava(id: string, name: string): Promise<Report> {
   const command = ['java', ...brisk, '-cp', join(directory.path, name), 'Main'] as const
-  return gradeProgram({ id, command, firstSeed: 1, from, stepTimeoutMs: 100_000 })
+  return gradeProgram({ id, command, firstSeed: 1, stepTimeoutMs: 100_000 })
 }
 
 afterAll(() => directory.remove())
@@ -84,7 +82,7 @@ describe.runIf(hasJava)('answers in Java', () => {
       await mkdir(join(directory.path, name))
       await writeFile(fileOf(name), source)
     }
-    const compile = join(import.meta.dirname, 'Compile.java')
+    const compile = join(import.meta.dirname, '../stepped/Compile.java')
     await promisify(execFile)('java', [...brisk, compile, ...[...sources.keys()].map(fileOf)])
   })
 

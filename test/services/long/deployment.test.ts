@@ -9,10 +9,10 @@ import type { IStatefulSet } from 'kubernetes-models/apps/v1/StatefulSet'
 import type { IJob } from 'kubernetes-models/batch/v1/Job'
 import type { IPod } from 'kubernetes-models/v1/Pod'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
-import { documentsIn, textOf } from '../deployment.ts'
-import { environmentIn } from './repository-copy.ts'
+import { documentsIn, textOf } from '../../deployment.ts'
+import { environmentIn } from '../repository-copy.ts'
 
-const root = join(import.meta.dirname, '../..')
+const root = join(import.meta.dirname, '../../..')
 const directory = await temporaryDirectory('lockstep-deployment-')
 const secret = 'the secret of this test, and of nothing else'
 const patience = { timeout: 90_000, interval: 500 }

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { findChromium, Playground } from './browser.ts'
+import { findChromium, Playground } from '../browser.ts'
 
 /** Written by 0.3.0: Raft with seed 7, in which n2 is down from 800 to 1,200 ms. */
 const fiveNodes =
