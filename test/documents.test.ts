@@ -59,7 +59,7 @@ function missingScripts(text: string): readonly string[] {
     'uninstall',
     ...Object.keys(scripts),
   ]
-  return found(text, /npm (?!run \S+ --workspace)(?:run )?(?:--silent )?([a-z][\w:]*)/g).filter(
+  return found(text, /npm (?!run \S+ --workspace)(?:run )?(?:--silent )?([a-z][\w:-]*)/g).filter(
     (name) => !known.includes(name),
   )
 }

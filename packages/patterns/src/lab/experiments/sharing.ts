@@ -196,7 +196,7 @@ const objectPool: TracedExperiment = {
     user -> pool.acquire()
       pool -> new buffer(): buffer
     user <- pool: buffer
-    user -> pool.acquire() ! PoolError: all objects of the pool are in use; re…
+    user -> pool.acquire() ! PoolError: all objects of the pool are in use; …
     user -> pool.release(buffer)
       pool -> buffer.reset(buffer)
     user <- pool
