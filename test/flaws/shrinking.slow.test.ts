@@ -6,7 +6,7 @@ import { firstViolatingSeed, seedsFile } from './search.ts'
 
 const seeds = JSON.parse(readFileSync(seedsFile, 'utf8'))
 
-/** `flaws.test.ts` replays every flaw, and the long tests shrink every one. This is a quarter of each lab's. */
+/** `flaws.slow.test.ts` replays every flaw, and the long tests shrink every one. This is a quarter of each lab's. */
 const flaws = labs.flatMap((lab) =>
   lab.flaws.filter((_, i) => i % 4 === 0).map(({ name }) => [lab.name, name, lab] as const),
 )

@@ -5,7 +5,7 @@ import { zabLab } from '../../src/lab/lab.ts'
 
 /**
  * Servers whom nobody lies to never refuse each other. A snapshot that a
- * follower does not need is rare, and `snapshots.test.ts` forces it.
+ * follower does not need is rare, and `snapshots.slow.test.ts` forces it.
  */
 const rareMarks: readonly Mark[] = [
   'refused a message',
