@@ -15,10 +15,10 @@ const hasMybatis = isAvailable(
   'Set LOCKSTEP_MYBATIS to the class path of MyBatis 3.5.19.',
 )
 
-async function expectStoredRecordings(lessons: readonly Lesson[]): Promise<void> {
-  expect(lessons).not.toEqual([])
-  const recordings = await record(lessons)
-  for (const [i, { id }] of lessons.entries())
+async function expectStoredRecordings(chosen: readonly Lesson[]): Promise<void> {
+  expect(chosen).not.toEqual([])
+  const recordings = await record(chosen)
+  for (const [i, { id }] of chosen.entries())
     expect.soft(recordings[i], id).toEqual(await readRecording(id))
 }
 
