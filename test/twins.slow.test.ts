@@ -42,7 +42,7 @@ describe.each(twins)('$name', (twin) => {
       /class Counter \{[^]*?\n\}/
         .exec(readFileSync(new URL(path, import.meta.url), 'utf8'))?.[0]
         .replaceAll(/ \/\/.*/g, '')
-    expect(classIn(`../${twin.page}`)).toBe(classIn('counter.ts'))
+    expect(classIn(`../${twin.page}`)).toBe(classIn('../packages/testing/src/counter.ts'))
   })
 
   test('replicates the counter on three nodes', async () => {

@@ -201,7 +201,7 @@ const objectPool: TracedExperiment = {
       pool -> buffer.reset(buffer)
     user <- pool
     user -> pool.acquire(): buffer
-    user -> pool.release([]) ! PoolError: the pool did not lend this object, o…
+    user -> pool.release([]) ! PoolError: this object is not from the pool, or…
   `,
 }
 
