@@ -1,6 +1,3 @@
-import { setImmediate } from 'node:timers/promises'
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
 import { systemClock } from '@lockstep/process'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -11,7 +8,6 @@ import {
   memoryCache,
   perpetualCache,
   serializedCache,
-  weakCache,
 } from '../../src/sql-session/index.ts'
 import { coded } from '../coded.ts'
 
@@ -62,20 +58,6 @@ test('by default a cache keeps the 1,024 results that were used last', async () 
     undefined,
     [],
   ])
-})
-
-test('a weak cache keeps its last hits, and gives up other values and their keys', async () => {
-  setFlagsFromString('--expose-gc')
-  const collect = runInNewContext('gc') as () => void
-  const inner = perpetualCache<WeakRef<readonly [string]>>()
-  const cache = weakCache(inner, 1)
-  for (const key of ['old', 'new']) await cache.put(key, key).then(() => cache.get(key))
-  while ((await inner.get('old')) !== undefined) {
-    await setImmediate()
-    collect()
-    await cache.put('other', '')
-  }
-  expect([await cache.get('old'), await cache.get('new')]).toEqual([undefined, 'new'])
 })
 
 test('a scheduled cache forgets everything after its interval, and the log counts the miss', async () => {

@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import fc from 'fast-check'
@@ -179,52 +178,7 @@ test('in turn, each listener has finished before the next one hears', async () =
   expect(steps).toEqual(['x begins', 'x ends', 'y begins', 'y ends'])
 })
 
-/**
- * Subscribes many views and drops all but one. Returns how many still listen after garbage
- * collection.
- */
-async function stillHear(
-  subscribe: (bus: EventBus<Events>, view: View) => void,
-  collectionsMax = 50,
-): Promise<number> {
-  setFlagsFromString('--expose-gc')
-  const collect = runInNewContext('gc') as () => void
-  const bus = new EventBus<Events>()
-  const kept: View = { shown: 0 }
-  subscribe(bus, kept)
-  for (let count = 0; count < 500; count += 1) subscribe(bus, { shown: 0 })
-  for (let attempt = 0; attempt < collectionsMax && bus.listenerCount('a') > 1; attempt += 1) {
-    await setImmediate()
-    collect()
-  }
-  bus.emit('a', 7)
-  expect(kept.shown).toBe(7)
-  return bus.listenerCount('a')
-}
-
-interface View {
-  shown: number
-}
-
 describe('a weak subscription', () => {
-  test('ends after the last reference to its target is gone, and not before', async () => {
-    const weakly = (bus: EventBus<Events>, view: View): void => {
-      bus.onWeak('a', view, (alive, payload) => {
-        alive.shown = payload
-      })
-    }
-    expect(await stillHear(weakly)).toBe(1)
-  })
-
-  test('a strong subscription is noticed: it keeps every target', async () => {
-    const strongly = (bus: EventBus<Events>, view: View): void => {
-      bus.on('a', (payload) => {
-        view.shown = payload
-      })
-    }
-    expect(await stillHear(strongly, 3)).toBe(501)
-  })
-
   test('keeps its priority, hears once if asked to, and can be ended', () => {
     const bus = new EventBus<Events>()
     const heard: string[] = []

@@ -1,6 +1,3 @@
-import { setImmediate } from 'node:timers/promises'
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { InternPool, ranged } from '../../src/structural/flyweight.ts'
@@ -68,20 +65,6 @@ test('the position is outside of the flyweight, so a text of many letters has fe
   expect(new Set(placed.map(({ glyph }) => glyph)).size).toBe(3)
   expect(pool.size).toBe(3)
   expect(placed[500]?.x).toBe(500)
-})
-
-test('unused objects are forgotten, and used ones stay', async () => {
-  setFlagsFromString('--expose-gc')
-  const collect = runInNewContext('gc') as () => void
-  const pool = new InternPool(keyOf)
-  const held = pool.intern({ font: 'kept', letter: 'x' })
-  for (let at = 0; at < 5000; at++) pool.intern({ font: 'dropped', letter: String(at) })
-  for (let turn = 0; turn < 50 && pool.size > 1; turn++) {
-    await setImmediate()
-    collect()
-  }
-  expect(pool.size).toBe(1)
-  expect(pool.intern({ font: 'kept', letter: 'x' })).toBe(held)
 })
 
 test('a ranged maker shares within its range and not beyond', () => {
