@@ -13,7 +13,8 @@ import {
   withUnsignedId,
 } from './mysql-formats.ts'
 import { notePrepared } from './mysql-prepared.ts'
-import { bind } from './parameters/mysql-binding.ts'
+import { bind, type Bound } from './parameters/mysql-binding.ts'
+import { BitColumns } from './parameters/mysql-bit-columns.ts'
 import { numericCallsIn, type Select } from './parameters/mysql-orderings.ts'
 import { Repertoire } from './parameters/mysql-repertoire.ts'
 import { syntaxOf } from './parameters/mysql-syntax.ts'
@@ -73,6 +74,7 @@ export function mysqlDriver(
 interface Known {
   server: SqlServer | undefined
   readonly repertoire: Repertoire
+  readonly bitColumns: BitColumns
 }
 
 function adapterOf(given: MysqlPool | MysqlCallbackPool | MysqlClient): SqlAdapter<MysqlClient> {
@@ -81,7 +83,11 @@ function adapterOf(given: MysqlPool | MysqlCallbackPool | MysqlClient): SqlAdapt
     (given as { promise?(): MysqlPool | MysqlClient }).promise?.() ??
     (given as MysqlPool | MysqlClient)
   const isMysql2 = hasMethods(client, 'escapeId')
-  const known: Known = { server: undefined, repertoire: new Repertoire() }
+  const known: Known = {
+    server: undefined,
+    repertoire: new Repertoire(),
+    bitColumns: new BitColumns(),
+  }
   const probe = probeOf((found) => (known.server = found))
   if (!('getConnection' in client)) {
     const direct = runnerOf(client, known)
@@ -193,24 +199,47 @@ function runnerOf(client: MysqlClient, known: Known): SqlRunner {
     known.server ??= probeIn((await select(probeSql, []))[0] ?? {}).server
     return infersTypes(known)
   }
+  const bindingOf = async (sql: string, values: readonly SqlValue[]): Promise<Bound> => {
+    const syntax = syntaxOf(sql)
+    return bind(syntax, values, {
+      infersTypes: infersTypes(known),
+      numericCalls: await numericCallsIn(syntax, values, select, askIfInfersTypes),
+      bits: await known.bitColumns.placeholdersIn(syntax, values, (text) => client.query(text)),
+      unencodable: await known.repertoire.unencodable(client, values, select),
+    })
+  }
+  // Binding may ask the server first. A later statement waits for that, or it would overtake this one.
+  let pending: Promise<unknown> | undefined
+  const unprepared = async (
+    sql: string,
+    statement: string,
+    values: readonly unknown[],
+  ): Promise<MysqlReply> => {
+    if (pending !== undefined) await pending
+    const reply = await client.query(statement, [...values] as string[])
+    known.bitColumns.note(sql)
+    return reply
+  }
   const send = async (sql: string, values: readonly SqlValue[]): Promise<MysqlReply> => {
     checkNonValues(sql, values, 'mysql')
     // Not every statement can be prepared.
     if (values.length === 0 || client.execute === undefined)
-      return client.query(statementOf(sql), [...values] as string[])
-    const syntax = syntaxOf(sql)
-    const bound = bind(syntax, values, {
-      infersTypes: infersTypes(known),
-      numericCalls: await numericCallsIn(syntax, values, select, askIfInfersTypes),
-      unencodable: await known.repertoire.unencodable(client, values, select),
-    })
-    return prepared(bound.sql, bound.values)
+      return unprepared(sql, statementOf(sql), values)
+    const binding = Promise.resolve(pending).then(() => bindingOf(sql, values))
+    const settled = binding.catch(() => undefined)
+    pending = settled
+    try {
+      const bound = await binding
+      return prepared(bound.sql, bound.values)
+    } finally {
+      if (pending === settled) pending = undefined
+    }
   }
   return {
     dialect: 'mysql',
     query: async (sql, values = []) => {
       const safe = values.map((value) => (isMysql2 ? safeValue(value) : value))
-      return asText(plainResult(await client.query(sql, safe as string[])))
+      return asText(plainResult(await unprepared(sql, sql, safe)))
     },
     execute: async (sql, values = []) => withUnsignedId(resultOf(await send(sql, values))),
   }

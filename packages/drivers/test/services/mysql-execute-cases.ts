@@ -137,6 +137,49 @@ export function executeCases(poolOf: () => Pool): void {
     expect(await rowsOf('select 1 from graded where grade = ?', [Number.NaN])).toEqual([])
   })
 
+  test.for([
+    'insert into graded values (?, ?, ?)',
+    'insert ignore `graded` (`bits`, doc, grade) values (?, ?, ?), (?, ?, ?)',
+    'replace into graded (doc, bits, grade) select ?, ?, ?',
+    'insert into graded set bits = ?, `grade` = ?, doc = ?',
+    'insert into graded values (?, ?, 0) on duplicate key update bits = ?, grade = ?, doc = ?',
+    'update graded set grade = ?, /* a, b */ `bits` = ?, doc = ?',
+    'update graded g join exact e on e.id = 7 set g.doc = ?, g.`bits` = ?, g.grade = ?',
+  ])('a bigint keeps its value in an ENUM, in JSON and in a BIT: %s', async (sql) => {
+    await driver.execute('drop table if exists graded')
+    await driver.execute("create table graded (grade enum('2', '1'), doc json, bits bit(8) unique)")
+    await driver.execute("insert into graded values ('1', '1', 0)")
+    await driver.execute(
+      sql,
+      Array.from(sql.matchAll(/\?/g), () => 2n),
+    )
+    expect(
+      await rowsOf('select grade, cast(doc as char) as doc from graded where bits = 2'),
+    ).toEqual([{ grade: '2', doc: '2' }])
+  })
+
+  test('a column that has become a BIT gets the number', async () => {
+    await driver.execute('create table migrated (n int)')
+    await driver.execute('insert into migrated values (?)', [2n])
+    await driver.execute('alter table migrated modify n bit(8)')
+    await driver.execute('insert into migrated values (?)', [2n])
+    expect(await rowsOf('select 1 from migrated where n = 2')).toHaveLength(2)
+  })
+
+  test('statements keep their order, although one of them must ask the server first', async () => {
+    await driver.execute('create table ordered (id serial, n int)')
+    const connection = await driver.connect()
+    await Promise.all([
+      connection.execute('insert into ordered (n) values (?)', [1n]),
+      connection.query('insert into ordered (n) values (2)'),
+      connection.execute('insert into ordered (n) values (?)', [3]),
+      connection.execute('insert into ordered (n) values (4)'),
+    ]).finally(() => connection.release())
+    expect(await rowsOf('select n from ordered order by id')).toEqual(
+      [1, 2, 3, 4].map((n) => ({ n })),
+    )
+  })
+
   test('an insert ID is exact up to 2^64', async () => {
     await driver.execute('create table keyed (id bigint unsigned auto_increment primary key)')
     for (const key of [id, 2n ** 64n - 616n])

@@ -157,6 +157,8 @@ export function literalCases(poolOf: (options?: PoolOptions) => Pool): void {
     await pool.query('create table late (n int)')
     await pool.query('begin')
     await rowsOf('update sample set money = greatest(money, ?)', ['1.5'])
+    await rowsOf('update sample a join sample b on b.id = 1 set a.bits = ?', [1n])
+    await rowsOf('update sample a set a.bits = ?', [1n])
     await poolOf().query('insert into late values (1)')
     const rows = await rowsOf('select n from late')
     await pool.query('rollback')

@@ -19,6 +19,8 @@ export interface ServerFacts {
   readonly infersTypes: boolean
   /** The calls of `GREATEST` and `LEAST` that order numbers. */
   readonly numericCalls: ReadonlySet<string | undefined>
+  /** The placeholders that may store a bigint in a `BIT` column. */
+  readonly bits: ReadonlySet<Placeholder>
   /** The strings that the connection's character set cannot carry. */
   readonly unencodable: ReadonlySet<SqlValue>
 }
@@ -37,7 +39,9 @@ export function bind(syntax: Syntax, values: readonly SqlValue[], facts: ServerF
   if (placeholders.length !== values.length) return { sql, values }
   const edits = facts.infersTypes ? [] : singleComparisons(syntax, values)
   const sent = values.flatMap((value, position) => {
-    const { at, role, call } = placeholders[position] as Placeholder
+    const placeholder = placeholders[position] as Placeholder
+    const { at, call } = placeholder
+    const role = facts.bits.has(placeholder) ? 'other' : placeholder.role
     const [text, ...bound]: Binding = facts.unencodable.has(value)
       ? [` ${hexLiteral(String(value))} `]
       : bindingOf(value, facts.numericCalls.has(call) ? 'operand' : role)
@@ -66,13 +70,14 @@ function numberBinding(value: number | bigint, role: Role): Binding {
   const isReturned = role === 'returned' || role === 'united'
   if (typeof value === 'bigint') {
     // A string is compared exactly with any column. A number and a `VARCHAR` would be two doubles, without an index.
-    const staysString = role === 'compared' || isReturned
+    const staysString = role === 'compared' || role === 'stored' || isReturned
     return (staysString ? undefined : exactBinding(numeral, role)) ?? ['?', value]
   }
   // MySQL compares an infinity wrongly.
   if (Math.abs(value) === Infinity) return ['(? + 0e0)', Math.sign(value) * Number.MAX_VALUE]
   // A `DECIMAL` would come back as a string. Above 2^53, only a number that is stored needs all its digits.
-  const isExact = Math.abs(value) <= (role === 'other' ? 1e20 : Number.MAX_SAFE_INTEGER)
+  const isExact =
+    Math.abs(value) <= (role === 'other' || role === 'stored' ? 1e20 : Number.MAX_SAFE_INTEGER)
   return (
     (isExact && !isReturned ? exactBinding(numeral, role) : undefined) ?? ['? /* double */', value]
   )

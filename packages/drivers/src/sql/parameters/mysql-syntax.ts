@@ -19,6 +19,8 @@ export type Role =
   | 'returned'
   /** The same in a `UNION`. */
   | 'united'
+  /** The whole value of a column, in an assignment or an inserted row. */
+  | 'stored'
   | 'other'
 
 /** A token in lower case, and its offset in the statement. */
@@ -34,6 +36,8 @@ export interface Placeholder {
   readonly role: Role
   /** If it is `ordered`, the SQL of all arguments of that call. */
   readonly call?: string
+  /** If it is `stored`, the SQL of the assigned column, or its position in the inserted row. */
+  readonly column?: string | number
 }
 
 export interface Syntax {
@@ -67,6 +71,9 @@ const conditions = words('on where having')
 const comparesNext = words('= < > between and case when')
 const comparesPrevious = words('= < > ! not in between like regexp rlike')
 const beginsItem = words('( , then else select distinct')
+const writes = words('insert replace update')
+const beginsAssignment = words('set update ,')
+const continuesValue = words('collate is | & ^ + - and or xor')
 const numericFunctions = words('abs avg ceil ceiling floor mod round sign sum truncate')
 const choosingFunctions = words('coalesce if ifnull nullif')
 /** The argument of each window function that is a count. */
@@ -85,9 +92,12 @@ export function syntaxOf(sql: string): Syntax {
   const ofColumn = texts.includes('union') ? 'united' : 'returned'
   const placeholders = placeholdersIn(texts).map((term): Placeholder => {
     const [role, call] = roleOf(texts, term)
+    const place = { index: term.first, at: (tokens[term.first] as Token).at }
+    const column = role === 'other' || role === 'returned' ? columnOf(sql, tokens, term) : undefined
+    if (column !== undefined && !(role === 'returned' && ofColumn === 'united'))
+      return { ...place, role: 'stored', column }
     return {
-      index: term.first,
-      at: (tokens[term.first] as Token).at,
+      ...place,
       role: role !== 'returned' ? role : isSelect ? ofColumn : 'alternative',
       ...(call && { call: sql.slice(tokens[call.first]?.at, tokens[call.last]?.at) }),
     }
@@ -139,6 +149,23 @@ function roleOf(texts: readonly string[], term: Term): Finding {
   if (!beginsItem.has(before)) return ['other']
   if (outer !== undefined) return roleOfItem(texts, outer, commas)
   return [clause === 'select' ? 'returned' : 'other']
+}
+
+/** The column whose whole value a placeholder is. */
+function columnOf(sql: string, tokens: readonly Token[], term: Term): string | number | undefined {
+  const { first, position, outer } = term
+  const [verb, before, after] = [0, first - 1, first + 1].map((index) => tokens[index]?.text)
+  if (!writes.has(verb) || continuesValue.has(after)) return undefined
+  if (outer === undefined && position.equals === first - 1) {
+    const start = tokens.findLast(({ text }, index) => index < first && beginsAssignment.has(text))
+    return start && sql.slice(start.at + start.text.length, tokens[first - 1]?.at)
+  }
+  if (verb === 'update' || !beginsItem.has(before)) return undefined
+  const isInRow =
+    outer === undefined
+      ? position.clause === 'select'
+      : outer.outer === undefined && outer.position.clause === ''
+  return isInRow ? position.commas : undefined
 }
 
 function isTested(texts: readonly string[], { last, position, outer }: Term): boolean {
