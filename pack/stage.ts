@@ -11,7 +11,6 @@
 import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { cp, rm } from 'node:fs/promises'
 import { basename, dirname, join, matchesGlob, relative } from 'node:path'
-import { buildAt } from '../apps/cli/src/version.ts'
 
 interface Manifest {
   readonly private?: boolean
@@ -20,8 +19,6 @@ interface Manifest {
 
 const root = join(import.meta.dirname, '..')
 const staged = join(root, 'dist/packages')
-/** `lockstep --version` reads these fields of its manifest. */
-const build = buildAt(new URL('..', import.meta.url))
 
 /** npm treats a linked folder as a project: it would install even its `devDependencies`, and run its scripts. */
 const isLeftOut = (field: string): boolean => /dependencies|^(scripts|bin|files)$/i.test(field)
@@ -38,12 +35,10 @@ async function stage(folder: string, manifest: Manifest): Promise<void> {
     await cp(join(folder, path), join(target, path), { recursive: true, filter })
   }
   const kept = Object.fromEntries(Object.entries(manifest).filter(([field]) => !isLeftOut(field)))
-  writeFileSync(
-    join(target, 'package.json'),
-    `${JSON.stringify({ ...kept, ...build }, undefined, 2)}\n`,
-  )
+  writeFileSync(join(target, 'package.json'), `${JSON.stringify(kept, undefined, 2)}\n`)
 }
 
+await import('./stamp.ts')
 await rm(staged, { recursive: true, force: true })
 for (const path of globSync('{packages,apps}/*/package.json', { cwd: root })) {
   const manifest = JSON.parse(readFileSync(join(root, path), 'utf8')) as Manifest

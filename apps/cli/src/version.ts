@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 
-/** What identifies a build beyond its version number. A packed manifest has these fields. */
+/** What identifies a build beyond its version number. A package has it in `build.json`. */
 export interface Build {
   /** The commit, with `-dirty` if files have changed. */
   readonly gitHead?: string | undefined
@@ -58,9 +58,18 @@ export function versionText(version: string, { gitHead, isAhead = false }: Build
   return metadata === '' ? version : `${version}+${metadata}`
 }
 
+/** `npm pack --ignore-scripts` records none. */
+function packedBuild(): Build {
+  const file = new URL('../build.json', import.meta.url)
+  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Build) : {}
+}
+
 /** The version of this command. */
 export function versionOf(isCheckout: boolean): string {
   const text = readFileSync(new URL('../package.json', import.meta.url), 'utf8')
-  const { version, ...packed } = JSON.parse(text) as Build & { readonly version: string }
-  return versionText(version, isCheckout ? buildAt(new URL('../../..', import.meta.url)) : packed)
+  const { version } = JSON.parse(text) as { readonly version: string }
+  return versionText(
+    version,
+    isCheckout ? buildAt(new URL('../../..', import.meta.url)) : packedBuild(),
+  )
 }
