@@ -28,7 +28,8 @@ describe.skipIf(!hasServer('mariadb') || !hasServer('redis'))(
   { timeout: 2_400_000 },
   () => {
     test('oversells in a pause without its fence', async () => {
-      expect(await search('--no-fence')).toMatchObject({
+      const result = await search('--no-fence')
+      expect(result, JSON.stringify(result)).toMatchObject({
         verdict: 'violated',
         finding: { fault: 'pause', failsSerially: false },
       })

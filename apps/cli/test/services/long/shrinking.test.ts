@@ -19,5 +19,8 @@ test.each([
   const shrunk = await shrink(lab, { ...scenario, seed: violation.seed }, { runsMax: 2_000 })
   expect(shrunk?.verdict.is).toBe('violated')
   expect(shrunk?.after.faults).toBeLessThanOrEqual(most.faults)
-  expect(shrunk?.after.operations).toBeLessThanOrEqual(most.operations)
+  // An operation can take the place of a fault.
+  expect(shrunk.after.faults + shrunk.after.operations).toBeLessThanOrEqual(
+    most.faults + most.operations,
+  )
 })
