@@ -239,12 +239,8 @@ export class Gate {
 
   #startWorker(entry: string): Actor {
     const worker = new Actor('worker', -1, this.replica, entry)
-    const idle = this.actors.filter(({ role, open }) => role === 'worker' && open.length === 0)
-    const awaited = idle.find(({ point }) => point === worker.point)
-    // Otherwise a fast poller whose reply has changed for good would renew the first, long wait for ever.
-    if (awaited !== undefined && !this.#run.context.profile.thinkTimes.wasSilent(awaited.point))
-      return awaited
-    for (const actor of idle) actor.end()
+    for (const actor of this.actors)
+      if (actor.role === 'worker' && actor.open.length === 0) actor.end()
     worker.start()
     this.activeAt = worker.activeAt
     this.#run.actors.push(worker)

@@ -17,6 +17,8 @@ export class Quiescence {
   /** Since when each poller has had something new to find. */
   readonly #pollsDue = new Map<string, number>()
   readonly #uncommitted = new Map<Actor, string[]>()
+  /** Since when the current wait has awaited a worker, by its replica and its entry. */
+  readonly #workersDue = new Map<string, number>()
 
   constructor(run: RunState, gates: readonly Gate[]) {
     this.#run = run
@@ -36,6 +38,7 @@ export class Quiescence {
     const { wakeup } = this.#run
     const began = performance.now()
     let waitedAt = began
+    this.#workersDue.clear()
     while (!isOverdue(this.#run)) {
       const count = wakeup.count
       const remainingMs = Math.max(...this.#gates.map((gate) => this.#remainingMs(gate)))
@@ -118,7 +121,7 @@ export class Quiescence {
     const { context, isSerial, isDebugging } = this.#run
     const { thinkTimes } = context.profile
     if (actor.isSilent) return 0
-    const elapsedMs = performance.now() - actor.activeAt
+    const elapsedMs = performance.now() - this.#awaitedSince(actor)
     if (actor.owesResponse && isSerial) {
       if (elapsedMs > 3 * firstSilenceMs && gate.replica.isComputing() !== true)
         gate.promoteDeferred(actor)
@@ -128,6 +131,16 @@ export class Quiescence {
     if (actor.owesResponse && isDebugging && !thinkTimes.wasSilent(actor.point))
       return firstSilenceMs
     return thinkTimes.waitMs(actor.point, this.#firstWaitMs(actor)) - elapsedMs
+  }
+
+  /** A poller that keeps finding the same rows starts a worker each time. Only progress renews the wait for it. */
+  #awaitedSince({ index, replica, point, activeAt }: Actor): number {
+    if (index >= 0) return activeAt
+    const key = `${replica.pid} ${point}`
+    const since = this.#workersDue.get(key)
+    if (since !== undefined && since >= this.#run.progressAt) return since
+    this.#workersDue.set(key, activeAt)
+    return activeAt
   }
 
   /** Each new ending of a request is watched for long, because only a conflict or a fault may cause work after it. */

@@ -1,0 +1,51 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import { Gate } from '../../src/run/gate.ts'
+import { Profile } from '../../src/run/profile.ts'
+import { Quiescence } from '../../src/run/quiescence.ts'
+
+afterEach(() => vi.restoreAllMocks())
+
+/** A replica whose pollers take turns every 100 ms of a mocked clock. Each finds a row, and leaves it alone. */
+function polling(shapes) {
+  let now = 0
+  vi.spyOn(performance, 'now').mockImplementation(() => now)
+  const profile = new Profile()
+  const statements = shapes.map((shape) => ({ shape, kind: 'read', reads: [], writes: [] }))
+  const connection = { queue: [] }
+  const poll = (statement, count) =>
+    gate.onDone({ connection, statement, reply: { type: 'rows', count, first: [] } })
+  const next = async () => {
+    now += 50
+    if (now % 100 === 0) poll(statements[(now / 100) % statements.length], 1)
+  }
+  const run = {
+    context: { profile, settings: { requestTimeoutMs: 15_000, settleMs: 1_000 } },
+    actors: [],
+    wakeup: { count: 0, notify() {}, next },
+    progressAt: 0,
+  }
+  const gate = new Gate(run, { isRunning: true, connections: [], isComputing: () => false })
+  for (const statement of statements) {
+    profile.recordBackground(statement, 'poller')
+    poll(statement, 0)
+    poll(statement, 1)
+  }
+  return { run, quiescence: new Quiescence(run, [gate]) }
+}
+
+test.each([[['jobs']], [['jobs', 'outbox']]])(
+  'the pollers %j get their first wait, and do not prolong it',
+  async (shapes) => {
+    expect(await polling(shapes).quiescence.reach(undefined)).toBe(true)
+    expect(performance.now()).toBeGreaterThanOrEqual(600)
+  },
+)
+
+test('a poller does not stall a run if its worker is known to think for longer than its period', async () => {
+  const { run, quiescence } = polling(['jobs'])
+  const { thinkTimes } = run.context.profile
+  thinkTimes.recordSilence(run.actors[0].point, 600)
+  thinkTimes.recordGap(run.actors[0].point, 'update jobs', 400)
+  expect(await quiescence.reach(undefined)).toBe(true)
+  expect(performance.now()).toBeGreaterThanOrEqual(400)
+})
