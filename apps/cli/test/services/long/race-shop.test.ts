@@ -27,9 +27,10 @@ describe.skipIf(!hasServer('mariadb') || !hasServer('redis'))(
   'the shop of lockstep init, on MariaDB or MySQL',
   { timeout: 2_400_000 },
   () => {
-    test('oversells in a pause without its fence', async () => {
+    test('oversells in a pause without its fence', async ({ onTestFailed }) => {
       const result = await search('--no-fence')
-      expect(result, JSON.stringify(result)).toMatchObject({
+      onTestFailed(() => console.error(JSON.stringify(result)))
+      expect(result).toMatchObject({
         verdict: 'violated',
         finding: { fault: 'pause', failsSerially: false },
       })
