@@ -146,7 +146,8 @@ const kinds: Readonly<Record<BankKind, (url: string, effect: Effect) => Bank>> =
     mariadbBank(
       url,
       effect,
-      (pool) => mysqlAtResource(pool, { lockWaitMs: 20_000 }),
+      // On a busy machine, the last of 24 transfers waits for over 20 s for its row.
+      (pool) => mysqlAtResource(pool, { lockWaitMs: 55_000 }),
       'select distinct branch as data from lockstep_change',
     ),
 }
