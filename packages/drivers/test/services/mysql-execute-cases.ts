@@ -1,6 +1,6 @@
 import { usesMysql } from '@lockstep/servers'
 import type { Pool } from 'mysql2/promise'
-import { beforeAll, expect, test } from 'vitest'
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { type SqlDriver, sqlDriver, type SqlValue } from '../../src/index.ts'
 
 /** Two neighbours that are the same double. */
@@ -141,6 +141,8 @@ export function executeCases(poolOf: () => Pool): void {
     'insert into graded values (?, ?, ?)',
     'insert ignore `graded` (`bits`, doc, grade) values (?, ?, ?), (?, ?, ?)',
     'replace into graded (doc, bits, grade) select ?, ?, ?',
+    'replace into graded select ?, ?, ? union all select ?, ?, ?',
+    'update graded join exact on (id = 7) set grade = (?), doc = (?), bits = (?)',
     'insert into graded set bits = ?, `grade` = ?, doc = ?',
     'insert into graded values (?, ?, 0) on duplicate key update bits = ?, grade = ?, doc = ?',
     'update graded set grade = ?, /* a, b */ `bits` = ?, doc = ?',
@@ -156,6 +158,27 @@ export function executeCases(poolOf: () => Pool): void {
     expect(
       await rowsOf('select grade, cast(doc as char) as doc from graded where bits = 2'),
     ).toEqual([{ grade: '2', doc: '2' }])
+  })
+
+  test('where the type of its column is unknown, a bigint stays a string, with one warning', async () => {
+    const warnings = vi.spyOn(process, 'emitWarning').mockReturnValue()
+    onTestFinished(() => warnings.mockRestore())
+    await driver.execute("create table unread (grade enum('2', '1'), doc json)")
+    await driver.execute('insert into unread values ()')
+    for (const sql of [
+      'update unread join (select 1) given set grade = ?, doc = ?',
+      'update unread set grade = ?, doc = ? where row_count() = 1',
+      ...(usesMysql
+        ? ['with given as (select 1) update unread, given set grade = ?, doc = ?']
+        : []),
+    ]) {
+      await driver.execute("update unread set grade = '1', doc = '1'")
+      await driver.execute(sql, [2n, 2n])
+      expect(await rowsOf('select grade, cast(doc as char) as doc from unread'), sql).toEqual([
+        { grade: '2', doc: '2' },
+      ])
+    }
+    expect(warnings.mock.calls.map(([text]) => text)).toEqual([expect.stringContaining('BIT')])
   })
 
   test('a column that has become a BIT gets the number', async () => {

@@ -19,7 +19,7 @@ export interface ServerFacts {
   readonly infersTypes: boolean
   /** The calls of `GREATEST` and `LEAST` that order numbers. */
   readonly numericCalls: ReadonlySet<string | undefined>
-  /** The placeholders that may store a bigint in a `BIT` column. */
+  /** The placeholders that store a bigint in a `BIT` column. */
   readonly bits: ReadonlySet<Placeholder>
   /** The strings that the connection's character set cannot carry. */
   readonly unencodable: ReadonlySet<SqlValue>
@@ -40,17 +40,22 @@ export function bind(syntax: Syntax, values: readonly SqlValue[], facts: ServerF
   const edits = facts.infersTypes ? [] : singleComparisons(syntax, values)
   const sent = values.flatMap((value, position) => {
     const placeholder = placeholders[position] as Placeholder
-    const { at, call } = placeholder
-    const role = facts.bits.has(placeholder) ? 'other' : placeholder.role
+    const { at } = placeholder
     const [text, ...bound]: Binding = facts.unencodable.has(value)
       ? [` ${hexLiteral(String(value))} `]
-      : bindingOf(value, facts.numericCalls.has(call) ? 'operand' : role)
+      : bindingOf(value, roleOf(placeholder, value, facts))
     // A placeholder needs no space after a keyword, but its replacement does.
     const space = /\w/.test(sql.charAt(at - 1)) ? ' ' : ''
     if (text !== '?') edits.push({ start: at, end: at + 1, text: space + text })
     return bound
   })
   return { sql: edited(sql, edits), values: sent }
+}
+
+function roleOf(placeholder: Placeholder, value: SqlValue, facts: ServerFacts): Role {
+  if (facts.numericCalls.has(placeholder.call)) return 'operand'
+  if (typeof value !== 'bigint' || placeholder.column === undefined) return placeholder.role
+  return facts.bits.has(placeholder) ? 'other' : 'stored'
 }
 
 function bindingOf(value: SqlValue, role: Role): Binding {

@@ -4,6 +4,7 @@
  *
  * A select of no rows describes the columns. Unlike the catalog, it takes no snapshot and knows temporary tables.
  */
+import { warnOnce } from '@lockstep/process/internal'
 import type { MysqlReply } from '../mysql-formats.ts'
 import type { SqlValue } from '../port.ts'
 import type { Placeholder, Syntax } from './mysql-syntax.ts'
@@ -23,27 +24,30 @@ const endsTable = new Set(['(', 'partition', 'value', 'values', 'select', 'set']
 export class BitColumns {
   readonly #fieldsBySelect = new Map<string, readonly Field[]>()
 
-  /** The placeholders that store a bigint in a `BIT` column, or in one of unknown type. */
+  /** The placeholders that store a bigint in a `BIT` column. Warns if a column's type is unknown. */
   async placeholdersIn(
     syntax: Syntax,
     values: readonly SqlValue[],
     query: Query,
   ): Promise<ReadonlySet<Placeholder>> {
     const stored = syntax.placeholders.filter(
-      ({ role }, position) => role === 'stored' && typeof values[position] === 'bigint',
+      ({ column }, position) => column !== undefined && typeof values[position] === 'bigint',
     )
     if (stored.length === 0) return new Set()
     const { tables, inserted } = targetOf(syntax)
-    // The select would change these counts, and the server may read a subquery's rows while it plans.
-    if (/\b(?:row_count|found_rows)\s*\(/i.test(syntax.sql) || /[?(]/.test(tables))
-      return new Set(stored)
     const assigned = stored.flatMap(({ column }) => (typeof column === 'string' ? [column] : []))
     const list = [...(assigned.length < stored.length ? [inserted] : []), ...assigned]
-    const fields = await this.#describe(`select ${list.join()} from ${tables} limit 0`, query)
+    const fields = canDescribe(syntax, tables)
+      ? await this.#describe(`select ${list.join()} from ${tables} limit 0`, query)
+      : []
+    if (fields.length === 0)
+      warnOnce(
+        'a bigint is stored as a string in a column whose type could not be read. That is wrong only for a BIT column, which needs #{flags, jdbcType=BIGINT} or a cast',
+      )
     return new Set(
       stored.filter(({ column = 0 }) => {
         const at = typeof column === 'number' ? column : assigned.indexOf(column) - assigned.length
-        return (fields.at(at)?.columnType ?? bitType) === bitType
+        return fields.at(at)?.columnType === bitType
       }),
     )
   }
@@ -67,6 +71,12 @@ export class BitColumns {
       throw error
     }
   }
+}
+
+/** A select would change these counts, and the server may read a subquery's rows while it plans. */
+function canDescribe({ sql, tokens }: Syntax, tables: string): boolean {
+  const readsCounts = /\b(?:row_count|found_rows)\s*\(/i.test(sql)
+  return !readsCounts && tokens[0]?.text !== 'with' && !/\?|\bselect\b/i.test(tables)
 }
 
 /** The SQL of the tables that a statement writes to, and of an insert's columns. */

@@ -36,7 +36,7 @@ export interface Placeholder {
   readonly role: Role
   /** If it is `ordered`, the SQL of all arguments of that call. */
   readonly call?: string
-  /** If it is `stored`, the SQL of the assigned column, or its position in the inserted row. */
+  /** If it is a column's whole value, the SQL of the assigned column, or its position in the inserted row. */
   readonly column?: string | number
 }
 
@@ -99,6 +99,7 @@ export function syntaxOf(sql: string): Syntax {
     return {
       ...place,
       role: role !== 'returned' ? role : isSelect ? ofColumn : 'alternative',
+      ...(column !== undefined && { column }),
       ...(call && { call: sql.slice(tokens[call.first]?.at, tokens[call.last]?.at) }),
     }
   })
@@ -153,9 +154,12 @@ function roleOf(texts: readonly string[], term: Term): Finding {
 
 /** The column whose whole value a placeholder is. */
 function columnOf(sql: string, tokens: readonly Token[], term: Term): string | number | undefined {
-  const { first, position, outer } = term
-  const [verb, before, after] = [0, first - 1, first + 1].map((index) => tokens[index]?.text)
-  if (!writes.has(verb) || continuesValue.has(after)) return undefined
+  const { first, last, position, outer } = term
+  const [verb, before, after] = [0, first - 1, last + 1].map((index) => tokens[index]?.text)
+  const isWrite = writes.has(verb) || (verb === 'with' && (outer ?? term).position.clause === 'set')
+  if (!isWrite || continuesValue.has(after)) return undefined
+  if (outer !== undefined && before === '(' && after === ')' && tokens[first - 2]?.text === '=')
+    return columnOf(sql, tokens, outer)
   if (outer === undefined && position.equals === first - 1) {
     const start = tokens.findLast(({ text }, index) => index < first && beginsAssignment.has(text))
     return start && sql.slice(start.at + start.text.length, tokens[first - 1]?.at)
