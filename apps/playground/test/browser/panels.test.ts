@@ -81,4 +81,14 @@ describe.skipIf(!findChromium())("the Lab's panels", () => {
     expect(await form.isVisible()).toBe(false)
     await page.close()
   })
+
+  test('a long caption hides no picture', async () => {
+    const { page } = await playground.open('?view=lab&experiment=raft-election&at=500')
+    const logs = page.locator('.lab-stage .picture + .picture').first()
+    await page.setViewportSize({ width: 1440, height: 1000 })
+    await logs.waitFor()
+    await page.getByTestId('telling').evaluate((caption) => caption.append('word '.repeat(600)))
+    expect(await logs.isVisible()).toBe(true)
+    await page.close()
+  })
 })
