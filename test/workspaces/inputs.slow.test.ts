@@ -60,6 +60,8 @@ function readBy(file: Source): readonly string[] {
     .map((path) => (posix.extname(path) === '' ? `${path}/**/*.*` : path))
 }
 
+/** `npm pack` writes it, and only an installed command reads it. */
+const buildStamp = 'apps/cli/build.json'
 const tested = workspaces.filter(({ folder }) => filesAt([`${folder}/test`]).length > 0)
 
 describe.each(tested)('the test task of $folder', ({ name, folder }) => {
@@ -80,7 +82,7 @@ describe.each(tested)('the test task of $folder', ({ name, folder }) => {
       ...code.flatMap(readBy),
     ])
     expect(
-      used.filter((file) => !inputs.has(file)),
+      used.filter((file) => !inputs.has(file) && file !== buildStamp),
       `declare the dependency, or add the input to ${folder}/turbo.json`,
     ).toEqual([])
   })
@@ -91,6 +93,7 @@ test.for<readonly [file: string, task: string, isInput: boolean]>([
   ['packages/zab/src/index.ts', 'lock#test', true],
   ['packages/race/src/index.ts', 'site#test', true],
   ['packages/race/src/index.ts', 'playground#build:page', true],
+  ['tsconfig.base.json', 'playground#build:page', true],
   ['apps/cli/README.md', 'site#test', true],
   ['packages/sim/src/index.ts', 'drivers#test', false],
   ['packages/drivers/test/sql.test.ts', 'lock#test', false],
