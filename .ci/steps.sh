@@ -3,13 +3,13 @@ export CI=true
 
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
-touch "$scratch/missing"
+touch "$scratch"/{missing,times}
 passed=0 failed=0 skipped=0
 declare -A background
 
-# Whether a text is a shard, such as 2/4.
+# Whether a text is a shard, such as 2/4. With more than eight, the smallest step would run out of test files.
 is_shard() {
-  [[ $1 =~ ^([1-9][0-9]?)/([1-9][0-9]?)$ ]] && ((BASH_REMATCH[1] <= BASH_REMATCH[2]))
+  [[ $1 =~ ^([1-8])/([1-8])$ ]] && ((BASH_REMATCH[1] <= BASH_REMATCH[2]))
 }
 
 # Runs a command, and prints its time.
@@ -52,6 +52,7 @@ conclude() {
   sed 's/.*/Not tested: &./' "$scratch/missing"
   local unexcused=$((skipped - $(wc -l <"$scratch/missing")))
   ((unexcused <= 0)) || echo "Failed: no missing program explains $unexcused of the skipped tests."
+  ((passed + failed > 0)) || echo 'Failed: this shard has no test of these parts.'
   echo "$passed passed, $failed failed, $skipped skipped"
   ((passed > 0 && failed == 0 && unexcused <= 0))
 }

@@ -36,12 +36,18 @@ test.for([
   expect([status, stdout.trim().slice(-end.length)]).toEqual([code, end])
 })
 
-test.for(['run 0/4', 'run 5/4', 'run 1', 'run 1/2 2/2', 'full lng', 'full --help', 'full 1/2 2/2'])(
-  '.ci/%s prints the usage',
-  (line) => {
-    expect(bash(`.ci/${line}`)).toMatchObject({ status: 2, stdout: '', stderr: /^usage: / })
-  },
-)
+test.for([
+  'run 0/4',
+  'run 5/4',
+  'run 1',
+  'run 1/2 2/2',
+  'full 1/9',
+  'full lng',
+  'full --help',
+  'full 1/2 2/2',
+])('.ci/%s prints the usage', (line) => {
+  expect(bash(`.ci/${line}`)).toMatchObject({ status: 2, stdout: '', stderr: /^usage: / })
+})
 
 test('every test file is in exactly one configuration', () => {
   const configured = [fast, services, long, browser].flatMap(
