@@ -7,9 +7,12 @@ export function sectionOf(version: string, changesets: readonly string[]): strin
   return [`## ${version}\n`, ...parts].join('\n')
 }
 
-/** A changelog with a new section before the others. */
+/** A changelog with a new section before the others. The text under `Unreleased` becomes its introduction. */
 export function withSection(changelog: string, section: string): string {
-  return changelog.replace(/^(?=## )/m, () => `${section}\n`)
+  return changelog.replace(
+    /^(?:## Unreleased\s+([^]*?))?^(?=## )/m,
+    (_, introduction: string = '') => `${section.replace(/^(?=### )/m, () => introduction)}\n`,
+  )
 }
 
 /** Each paragraph of a changeset becomes an item, unless it is a list already. */

@@ -12,6 +12,13 @@ test('a release lists each changeset once, by package, before the earlier releas
   )
 })
 
+test('the text under Unreleased introduces the release', () => {
+  const changelog = '# Log\n\n## Unreleased\n\nCosts $& less.\n\n## 1.0.0\n'
+  expect(withSection(changelog, '## 1.1.0\n\n### a\n')).toBe(
+    '# Log\n\n## 1.1.0\n\nCosts $& less.\n\n### a\n\n## 1.0.0\n',
+  )
+})
+
 test('every waiting changeset has a package and a text', () => {
   const waiting = read('.changeset/*.md').map(({ source }) => source)
   expect(() => sectionOf('1.0.0', waiting)).not.toThrow()
