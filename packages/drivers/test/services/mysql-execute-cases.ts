@@ -174,7 +174,7 @@ export function executeCases(poolOf: () => Pool): void {
     ]) {
       await driver.execute("update unread set grade = '1', doc = '1'")
       await driver.execute(sql, [2n, 2n])
-      expect(await rowsOf('select grade, cast(doc as char) as doc from unread'), sql).toEqual([
+      expect(await rowsOf('select grade, cast(doc as char) as doc from unread')).toEqual([
         { grade: '2', doc: '2' },
       ])
     }
