@@ -11,7 +11,11 @@ async function sentFor(sql: string, values: readonly SqlValue[], type = 'varchar
     sent = { sql: text, values: bound }
     return [[{ type, version: '10.11.0-MariaDB' }]] as const
   }
-  await mysqlDriver({ query: execute, execute }).execute(sql, values)
+  const query = async (text: string, bound?: string[]) =>
+    text.endsWith('limit 0')
+      ? ([[], [{ columnType: type === 'bit' ? 16 : 253 }]] as const)
+      : execute(text, bound)
+  await mysqlDriver({ query, execute }).execute(sql, values)
   return sent
 }
 
@@ -58,11 +62,11 @@ test('a decimal string keeps every digit as a number, and is cast only where a n
   await fc.assert(property, { ...runs, numRuns: 300 })
 })
 
-test('a stored integer is cast to a type that holds it', async () => {
+test('an integer that is stored in a BIT is cast to a type that holds it', async () => {
   const edges = fc.constantFrom(2n ** 63n - 1n, 2n ** 63n, -(2n ** 63n), -(2n ** 63n) - 1n, 2 ** 60)
   const property = fc.asyncProperty(fc.oneof(edges, fc.maxSafeInteger()), async (value) => {
     const type = -(2n ** 63n) <= value && value < 2n ** 63n ? 'signed' : 'decimal(65, 0)'
-    expect(await sentFor('update t set a = ?', [value])).toEqual({
+    expect(await sentFor('update t set a = ?', [value], 'bit')).toEqual({
       sql: `update t set a = cast(? as ${type})`,
       values: [String(BigInt(value))],
     })
