@@ -95,7 +95,27 @@ export class Calibration {
     return pass
   }
 
-  #run(order: readonly number[], probes: readonly number[] = []): Promise<SerialRun | undefined> {
+  /**
+   * A request that stalls while polls are held may have sent one of them. But if it was merely slow, the polls may have
+   * taken its pool's last connection meanwhile. So a poll counts as a step only if the stall repeats.
+   */
+  async #run(
+    order: readonly number[],
+    probes: readonly number[] = [],
+  ): Promise<SerialRun | undefined> {
+    const harness = this.#harness
+    const { profile, settings } = harness
+    const confirmed = profile.alsoSteps
+    const run = await this.#play(order, probes)
+    const suspected = profile.alsoSteps.filter((known) => !confirmed.includes(known))
+    if (run === undefined || suspected.length === 0) return run
+    for (const known of suspected) profile.demote(known)
+    // The polls that queued for a connection must drain.
+    await harness.watchIdle(settings.settleMs)
+    return this.#play(order, probes)
+  }
+
+  #play(order: readonly number[], probes: readonly number[]): Promise<SerialRun | undefined> {
     const harness = this.#harness
     const { invariant } = harness.settings
     this.runs++

@@ -70,6 +70,17 @@ export class Profile {
     if (this.#steps.has(statement.shape)) this.revise()
   }
 
+  /** The timers' statements that requests send too. */
+  get alsoSteps(): readonly BackgroundStatement[] {
+    return [...this.background.values()].filter(({ isAlsoStep }) => isAlsoStep)
+  }
+
+  /** Treats a statement as only a timer's again. */
+  demote(known: BackgroundStatement): void {
+    known.isAlsoStep = false
+    this.thinkTimes.forget(known.statement.shape)
+  }
+
   /** Whether it is an occasional read of what no step writes, such as a check of the schema. No plan could rely on it. */
   isIncidental(shape: string): boolean {
     return this.irregular.has(shape) && !this.isContended(shape)

@@ -50,6 +50,11 @@ const routes = {
   transactional,
   insert,
   locked: (guest) => locked(() => racy(guest)),
+  // Meanwhile, the polls that are held back take all of the pool's connections.
+  async 'starts-slowly'(guest) {
+    if (++requestCount === 1) await sleep(1_000)
+    return locked(() => racy(guest))
+  },
   'gives-up': (guest) => locked(() => racy(guest), 4),
   async 'times-out'(guest) {
     const connection = await pool.getConnection()

@@ -10,6 +10,12 @@ const alone = (route) => ({ requests: [`POST /${route}/1`], invariant: onceEach 
 describe.skipIf(!hasServer('mariadb') || !hasServer('redis'))('on MariaDB or MySQL', () => {
   test.each([
     ['a spin lock beside a poller', 'locked', { background: 'poller' }, nothingFound],
+    [
+      'a slow first request beside a poller',
+      'starts-slowly',
+      { background: 'poller' },
+      nothingFound,
+    ],
     ['a lock that is ignored after four attempts', 'gives-up', {}, violated],
     ["a poller that sends a request's statement", 'racy', { background: 'same-poller' }, violated],
     [
