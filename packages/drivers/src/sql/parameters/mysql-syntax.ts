@@ -156,20 +156,21 @@ function roleOf(texts: readonly string[], term: Term): Finding {
 function columnOf(sql: string, tokens: readonly Token[], term: Term): string | number | undefined {
   const { first, last, position, outer } = term
   const [verb, before, after] = [0, first - 1, last + 1].map((index) => tokens[index]?.text)
-  const isWrite = writes.has(verb) || (verb === 'with' && (outer ?? term).position.clause === 'set')
+  const isAlone = outer !== undefined && before === '(' && after === ')' && !isRow(outer)
+  if (isAlone) return columnOf(sql, tokens, outer)
+  const isWrite = writes.has(verb) || (verb === 'with' && position.clause === 'set')
   if (!isWrite || continuesValue.has(after)) return undefined
-  if (outer !== undefined && before === '(' && after === ')' && tokens[first - 2]?.text === '=')
-    return columnOf(sql, tokens, outer)
   if (outer === undefined && position.equals === first - 1) {
     const start = tokens.findLast(({ text }, index) => index < first && beginsAssignment.has(text))
     return start && sql.slice(start.at + start.text.length, tokens[first - 1]?.at)
   }
   if (verb === 'update' || !beginsItem.has(before)) return undefined
-  const isInRow =
-    outer === undefined
-      ? position.clause === 'select'
-      : outer.outer === undefined && outer.position.clause === ''
+  const isInRow = outer === undefined ? position.clause === 'select' : isRow(outer)
   return isInRow ? position.commas : undefined
+}
+
+function isRow({ outer, position }: Term): boolean {
+  return outer === undefined && position.clause === ''
 }
 
 function isTested(texts: readonly string[], { last, position, outer }: Term): boolean {
