@@ -3,7 +3,7 @@ export CI=true
 
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
-touch "$scratch"/{missing,times}
+touch "$scratch"/{failures,missing,times}
 passed=0 failed=0 skipped=0
 declare -A background
 
@@ -43,11 +43,14 @@ tally() {
   if ((counts[1] == 0 && (code != 0 || counts[0] == 0))); then counts[1]=1; fi
   passed=$((passed + counts[0])) failed=$((failed + counts[1])) skipped=$((skipped + counts[2]))
   sed -n 's/^Skipped, because \(.* is missing\)\..*/\1/p' "$scratch/output" >>"$scratch/missing"
+  sed -n 's/\x1b\[[0-9;]*m//g; /^ FAIL /,+1p' "$scratch/output" >>"$scratch/failures"
 }
 
 # Prints the closing lines. Each missing program that LOCKSTEP_REQUIRE leaves out excuses one skipped test.
 conclude() {
   printf '\n== Times\n%s\n%5d s  in all\n\n' "$(cat "$scratch/times")" "$SECONDS"
+  # The first failed tests, each with the first line of its error.
+  head -n 20 "$scratch/failures" | cut -c 1-300
   sort -u -o "$scratch/missing" "$scratch/missing"
   sed 's/.*/Not tested: &./' "$scratch/missing"
   local unexcused=$((skipped - $(wc -l <"$scratch/missing")))

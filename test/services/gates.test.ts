@@ -19,6 +19,12 @@ const missing = 'echo Skipped, because mybatis is missing. Set it.'
 test.for([
   ['passes', `echo ${closing(3, 0, 0)}`, 0, closing(5, 0, 0)],
   ['fails', `echo ${closing(3, 2, 0)}; exit 1`, 1, closing(5, 2, 0)],
+  [
+    'names a failed test, in colour',
+    `printf "\\033[41m FAIL \\033[49m a > b\\nError: c\\n  at d\\n"; echo ${closing(3, 1, 0)}; exit 1`,
+    1,
+    ` FAIL  a > b\nError: c\n${closing(5, 1, 0)}`,
+  ],
   ['crashes after its tests', `echo ${closing(3, 0, 0)}; exit 1`, 1, closing(5, 1, 0)],
   ['runs no test', 'true', 1, closing(2, 1, 0)],
   ['skips a test without a reason', `echo ${closing(3, 0, 1)}`, 1, closing(5, 0, 1)],
