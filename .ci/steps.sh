@@ -43,7 +43,8 @@ tally() {
   if ((counts[1] == 0 && (code != 0 || counts[0] == 0))); then counts[1]=1; fi
   passed=$((passed + counts[0])) failed=$((failed + counts[1])) skipped=$((skipped + counts[2]))
   sed -n 's/^Skipped, because \(.* is missing\)\..*/\1/p' "$scratch/output" >>"$scratch/missing"
-  sed -n 's/\x1b\[[0-9;]*m//g; /^ FAIL /,+1p' "$scratch/output" >>"$scratch/failures"
+  # A step that passes may still print expected failures.
+  ((counts[1] == 0)) || sed -n 's/\x1b\[[0-9;]*m//g; /^ FAIL /,+1p' "$scratch/output" >>"$scratch/failures"
 }
 
 # Prints the closing lines. Each missing program that LOCKSTEP_REQUIRE leaves out excuses one skipped test.

@@ -25,6 +25,12 @@ test.for([
     1,
     ` FAIL  a > b\nError: c\n${closing(5, 1, 0)}`,
   ],
+  [
+    'expects a failure',
+    `echo " FAIL  a"; echo ${closing(3, 0, 0)}`,
+    0,
+    `in all\n\n${closing(5, 0, 0)}`,
+  ],
   ['crashes after its tests', `echo ${closing(3, 0, 0)}; exit 1`, 1, closing(5, 1, 0)],
   ['runs no test', 'true', 1, closing(2, 1, 0)],
   ['skips a test without a reason', `echo ${closing(3, 0, 1)}`, 1, closing(5, 0, 1)],
