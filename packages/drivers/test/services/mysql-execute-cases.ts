@@ -163,6 +163,55 @@ export function executeCases(poolOf: () => Pool): void {
     ).toEqual([{ grade: '2', doc: '2' }])
   })
 
+  test.for([
+    ['set @given = ?', 'update relayed set grade = @given'],
+    ['set @other = 1, @given := ((?))', 'update relayed set grade = @given'],
+    ['set @`a b` = ?', 'update relayed set grade = @`a b`'],
+    ['select ? into @given', 'update relayed set grade = @given'],
+    ['create table given select ? as n', 'update relayed, given set grade = n'],
+    ['insert into relayed select sql_no_cache ?'],
+    ...(usesMysql
+      ? []
+      : [
+          ['set statement max_statement_time = 60 for update relayed set grade = ?'],
+          ['set statement max_statement_time = 60 for insert into relayed values (?)'],
+          ['analyze update relayed set grade = ?'],
+        ]),
+  ])('a bigint reaches an ENUM as its value by way of: %s', async ([sql = '', ...rest]) => {
+    await driver.execute('drop table if exists relayed, given')
+    await driver.execute("create table relayed (grade enum('2', '1')) select '1' as grade")
+    await driver.execute(sql, [2n])
+    for (const statement of rest) await driver.query(statement)
+    expect(await rowsOf('select grade from relayed')).toContainEqual({ grade: '2' })
+  })
+
+  test.for(['set session ', 'set @given = 1, @@session.'])(
+    'a system variable takes a bigint: %s',
+    async (start) => {
+      onTestFinished(async () => void (await driver.query('set session max_error_count = default')))
+      await driver.execute(`${start}max_error_count = ?`, [77n])
+      expect(await rowsOf('select concat(@@max_error_count) as n')).toEqual([{ n: '77' }])
+    },
+  )
+
+  test.for([
+    'select sql_no_cache ? as n',
+    '(select 1 as n limit 0) union select ?',
+    ...(usesMysql ? [] : ["replace into exact values (7, 99.9999999999, '007') returning ? as n"]),
+  ])('a fraction comes back as a number, and a bigint as a string: %s', async (sql) => {
+    expect(await rowsOf(sql, [0.5])).toEqual([{ n: 0.5 }])
+    expect(await rowsOf(sql, [id])).toEqual([{ n: `${id}` }])
+  })
+
+  test.for([
+    'field(id, ?)',
+    'nullif(id, ?) is null',
+    'not (id ^ ?)',
+    '`code` = ? collate utf8mb4_bin',
+  ])('a bigint is told from its neighbour in %s', async (condition) => {
+    expect(await rowsOf(`select id from exact where ${condition}`, [id])).toEqual([{ id: `${id}` }])
+  })
+
   test('where the type of its column is unknown, a bigint stays a string, with one warning', async () => {
     const warnings = vi.spyOn(process, 'emitWarning').mockReturnValue()
     onTestFinished(() => warnings.mockRestore())

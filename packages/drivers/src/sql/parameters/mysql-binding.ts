@@ -55,7 +55,7 @@ export function bind(syntax: Syntax, values: readonly SqlValue[], facts: ServerF
 function roleOf(placeholder: Placeholder, value: SqlValue, facts: ServerFacts): Role {
   if (facts.numericCalls.has(placeholder.call)) return 'operand'
   if (typeof value !== 'bigint' || placeholder.column === undefined) return placeholder.role
-  return facts.bits.has(placeholder) ? 'other' : 'stored'
+  return facts.bits.has(placeholder) ? 'argument' : 'stored'
 }
 
 function bindingOf(value: SqlValue, role: Role): Binding {
@@ -67,22 +67,31 @@ function bindingOf(value: SqlValue, role: Role): Binding {
   return value instanceof Date ? ['? /* date */', value] : ['?', value]
 }
 
+/**
+ * Where a bigint is an integer. Elsewhere it stays a string, which any column compares exactly. An integer would be a
+ * position to an `ENUM`, and would be compared with a `VARCHAR` as two doubles, without an index.
+ */
+const integerRoles: ReadonlySet<Role> = new Set([
+  'operand',
+  'tested',
+  'ordered',
+  'alternative',
+  'argument',
+])
+
 function numberBinding(value: number | bigint, role: Role): Binding {
   const numeral = numeralOf(value)
   if (role === 'limit')
     return ['?', value > Number.MAX_SAFE_INTEGER ? `${Number.MAX_SAFE_INTEGER}` : numeral]
   if (role === 'constant') return [`${numeral} `]
-  const isReturned = role === 'returned' || role === 'united'
-  if (typeof value === 'bigint') {
-    // A string is compared exactly with any column. A number and a `VARCHAR` would be two doubles, without an index.
-    const staysString = role === 'compared' || role === 'stored' || isReturned
-    return (staysString ? undefined : exactBinding(numeral, role)) ?? ['?', value]
-  }
+  if (typeof value === 'bigint')
+    return (integerRoles.has(role) ? exactBinding(numeral, role) : undefined) ?? ['?', value]
   // MySQL compares an infinity wrongly.
   if (Math.abs(value) === Infinity) return ['(? + 0e0)', Math.sign(value) * Number.MAX_VALUE]
   // A `DECIMAL` would come back as a string. Above 2^53, only a number that is stored needs all its digits.
-  const isExact =
-    Math.abs(value) <= (role === 'other' || role === 'stored' ? 1e20 : Number.MAX_SAFE_INTEGER)
+  const isReturned = role === 'returned' || role === 'united'
+  const mayBeStored = role === 'stored' || role === 'argument' || role === 'other'
+  const isExact = Math.abs(value) <= (mayBeStored ? 1e20 : Number.MAX_SAFE_INTEGER)
   return (
     (isExact && !isReturned ? exactBinding(numeral, role) : undefined) ?? ['? /* double */', value]
   )

@@ -15,12 +15,14 @@ export type Role =
   | 'ordered'
   /** One of several results that get a common type, as in `COALESCE`. */
   | 'alternative'
-  /** A whole column of the statement's result. */
+  /** A whole column of a result, also of one that `CREATE TABLE` keeps. */
   | 'returned'
   /** The same in a `UNION`. */
   | 'united'
   /** The whole value of a column, in an assignment or an inserted row. */
   | 'stored'
+  /** An argument of another function, a date in arithmetic, or the value of a system variable. */
+  | 'argument'
   | 'other'
 
 /** A token in lower case, and its offset in the statement. */
@@ -70,7 +72,11 @@ const additive = words('+ -')
 const conditions = words('on where having')
 const comparesNext = words('= < > between and case when')
 const comparesPrevious = words('= < > ! not in between like regexp rlike')
-const beginsItem = words('( , then else select distinct')
+const beginsItem = words(
+  '( , then else select returning all distinct distinctrow high_priority straight_join sql_small_result sql_big_result sql_buffer_result sql_cache sql_no_cache sql_calc_found_rows',
+)
+/** Keywords whose brackets hold no arguments. */
+const beginsList = words('value values against')
 const writes = words('insert replace update')
 const beginsAssignment = words('set update ,')
 const continuesValue = words('collate is | & ^ + - and or xor')
@@ -88,7 +94,6 @@ export function syntaxOf(sql: string): Syntax {
   const found = codeOf(sql, 'mysql').matchAll(/[\w$.@\P{ASCII}]+|\S/gu)
   const tokens = Array.from(found, (one) => ({ text: one[0].toLowerCase(), at: one.index }))
   const texts = tokens.map(({ text }) => text)
-  const isSelect = ['select', 'with'].includes(texts[0] ?? '')
   const ofColumn = texts.includes('union') ? 'united' : 'returned'
   const placeholders = placeholdersIn(texts).map((term): Placeholder => {
     const [role, call] = roleOf(texts, term)
@@ -98,7 +103,7 @@ export function syntaxOf(sql: string): Syntax {
       return { ...place, role: 'stored', column }
     return {
       ...place,
-      role: role !== 'returned' ? role : isSelect ? ofColumn : 'alternative',
+      role: role !== 'returned' ? role : column === undefined ? ofColumn : 'alternative',
       ...(column !== undefined && { column }),
       ...(call && { call: sql.slice(tokens[call.first]?.at, tokens[call.last]?.at) }),
     }
@@ -139,17 +144,25 @@ function roleOf(texts: readonly string[], term: Term): Finding {
   if (clause === 'limit' || before === 'offset') return ['limit']
   if (texts[first - 2] === 'fetch' || after === 'preceding' || after === 'following')
     return ['constant']
-  if (arithmetic.has(after) && texts[last + 2] === 'interval') return ['other']
+  if (arithmetic.has(after) && texts[last + 2] === 'interval') return ['argument']
   if ((additive.has(before) || additive.has(after)) && isTested(texts, term)) return ['tested']
   if (arithmetic.has(before) || arithmetic.has(after)) return ['operand']
   if (comparesPrevious.has(after)) return ['compared']
   const isAssigned = (clause === 'set' || clause === 'update') && equals === first - 1
+  if (isAssigned && setsSystemVariable(texts, equals)) return ['argument']
   if (isAssigned || after === 'collate' || after === 'is') return ['other']
   if (comparesNext.has(before)) return ['compared']
   if (clause === 'by' && first === last && (before === 'by' || before === ',')) return ['constant']
   if (!beginsItem.has(before)) return ['other']
   if (outer !== undefined) return roleOfItem(texts, outer, commas)
-  return [clause === 'select' ? 'returned' : 'other']
+  return [clause === 'select' || clause === 'returning' ? 'returned' : 'other']
+}
+
+function setsSystemVariable(texts: readonly string[], equals: number): boolean {
+  // MariaDB's `SET STATEMENT` has another statement after `FOR`.
+  if (texts[0] !== 'set' || texts.lastIndexOf('for', equals) >= 0) return false
+  const name = texts[equals - (texts[equals - 1] === ':' ? 2 : 1)] ?? ''
+  return !/^@(?!@)/.test(name)
 }
 
 /** The column whose whole value a placeholder is. */
@@ -182,8 +195,7 @@ function isTested(texts: readonly string[], { last, position, outer }: Term): bo
 function roleOfItem(texts: readonly string[], group: Term, argument: number): Finding {
   const isCase = texts[group.first] === 'case'
   const name = isCase ? '' : (texts[group.first - 1] ?? '')
-  if (name === 'in' || name === 'field' || (name === 'nullif' && argument === 1))
-    return ['compared']
+  if (name === 'in' || (name === 'nullif' && argument === 1)) return ['compared']
   if (counts.get(name) === argument) return ['constant']
   if (numericFunctions.has(name)) return ['operand']
   if (name === 'greatest' || name === 'least') return ['ordered', group]
@@ -191,7 +203,7 @@ function roleOfItem(texts: readonly string[], group: Term, argument: number): Fi
   const isCall =
     /^\w/.test(name) &&
     ![arithmetic, comparesNext, beginsItem, clauses].some((set) => set.has(name))
-  if (isCall && !isChoice && name !== 'row') return ['other']
+  if (isCall && !isChoice && name !== 'row') return [beginsList.has(name) ? 'other' : 'argument']
   // The group passes its value on.
   const outside = roleOf(texts, { ...group, first: group.first - Number(isCall) })
   return !isChoice || ['operand', 'tested', 'ordered'].includes(outside[0])
