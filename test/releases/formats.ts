@@ -3,11 +3,12 @@ import { backup } from './formats/backup.ts'
 import { fence } from './formats/fence.ts'
 import { etcdData, etcdSnapshot, zooKeeperData, zooKeeperSnapshot } from './formats/gateways.ts'
 import { ids } from './formats/ids.ts'
-import { clusterSettings, liveHistories } from './formats/live.ts'
+import { clusterSettings, liveHistories, savedRuns } from './formats/live.ts'
 import { patterns } from './formats/patterns.ts'
 import { progress } from './formats/progress.ts'
+import { raceFailures, raceFiles } from './formats/race.ts'
 import { raftDisks, raftLarge, raftQuota } from './formats/raft.ts'
-import { experiments, scenarios } from './formats/scenarios.ts'
+import { experiments, presets, scenarios } from './formats/scenarios.ts'
 import { decisions, sagas } from './formats/transactions.ts'
 import { treeLog, treeSnapshot } from './formats/tree.ts'
 import { outboxTables, sagaStates, sagaTables } from './formats/tx-tables.ts'
@@ -33,8 +34,12 @@ export const formats: readonly Format[] = [
   ids,
   scenarios,
   experiments,
+  presets,
   clusterSettings,
   liveHistories,
+  savedRuns,
+  raceFiles,
+  raceFailures,
   progress,
   patterns,
 ]

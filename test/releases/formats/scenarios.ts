@@ -86,6 +86,22 @@ export const experiments: Format = {
   read: (version, directory) => scenarios.read(version, directory),
 }
 
+/** A short experiment under each choice of 'Behaves like'. */
+export const presets: Format = {
+  name: 'presets',
+  needs: 'packages/sim/src/experiment/presets.ts',
+  async write(version, directory) {
+    const { blankScenario, withSettings } = await version.load<Sim>('@lockstep/sim')
+    const all = (await labsOf(version)).flatMap(({ lab }) =>
+      (lab.form?.presets ?? []).map(({ name }) =>
+        withSettings(lab, blankScenario(lab), { like: name, healMs: 3_000 }),
+      ),
+    )
+    await store(version, directory, all)
+  },
+  read: (version, directory) => scenarios.read(version, directory),
+}
+
 async function store(version: Version, directory: string, all: readonly Scenario[]): Promise<void> {
   const { encodeLink } = await version.load<Sim>('@lockstep/sim')
   const stored = all.map((file) => ({ file, link: encodeLink(file) }))
