@@ -4,7 +4,7 @@ export { errorKinds } from './async/errors.ts'
 export { KeyedSemaphore } from './async/keyed-semaphore.ts'
 export { isMisspelling, isOneEditApart } from './async/misspelling.ts'
 export { warn, warnOnce } from './async/observer.ts'
-export { lenient } from './async/options.ts'
+export { lenient, warnOfMisspelling } from './async/options.ts'
 export {
   type AmbientTransaction,
   type AsyncVariable,
@@ -19,6 +19,7 @@ export { Wakeup } from './async/wakeup.ts'
 export { exactJsonOf, parseExactJson } from './exact-json.ts'
 export { sentencePlaceholder } from './fact.ts'
 export { clipped, clippedToFit, counted } from './format.ts'
+export { isLoopback } from './loopback.ts'
 export { html, Markup } from './markup.ts'
 export { Outage, Outages } from './observe/outage.ts'
 export { observerRule, type Report, reportTo } from './observe/report.ts'

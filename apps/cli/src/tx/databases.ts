@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { mysqlDriver } from '@lockstep/drivers'
+import { allowKeyRetrievalOnLoopback, mysqlDriver } from '@lockstep/drivers'
 import {
   type DecisionLog,
   LastResource,
@@ -123,7 +123,8 @@ async function connect(url: string): Promise<OpenDatabase> {
     return { kinds, end: async () => client.close() }
   }
   const { createPool } = await import('mysql2/promise')
-  const pool = createPool({ uri: url.replace(/^mariadb:/, 'mysql:'), connectionLimit: connections })
+  const uri = url.replace(/^mariadb:/, 'mysql:')
+  const pool = allowKeyRetrievalOnLoopback(createPool({ uri, connectionLimit: connections }), uri)
   const driver = mysqlDriver(pool, withoutServerCheck)
   const last = new LastResource(driver)
   const kinds = { xa: new MysqlResource(driver), at: mysqlAtResource(driver), last }

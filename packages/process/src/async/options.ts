@@ -48,13 +48,11 @@ export function mistakeIn(
   }
   for (const name in options) {
     if (Object.hasOwn(rules, name)) continue
-    const suggestion = Object.keys(rules).find(
-      (known) => Reflect.get(options, known) === undefined && isMisspelling(name, known),
-    )
+    const suggestion = intendedName(options, name, Object.keys(rules))
     if (suggestion === undefined) continue
     if (!isLenient(rules[suggestion]))
       return `there is no option ${name}: did you mean ${suggestion}?`
-    warnOnce(`the option ${name} has no effect: did you mean ${suggestion}?`)
+    warnOfIgnored(name, suggestion)
   }
   for (const name in rules) {
     const value: unknown = Reflect.get(options, name)
@@ -65,6 +63,31 @@ export function mistakeIn(
     warnOnce(`the option ${name} has no effect: it ${problem}`)
   }
   return undefined
+}
+
+/**
+ * Warns once of each option of a call whose name resembles a `known` one. It never throws, because released
+ * programs make such calls. Values and other unknown names are left alone.
+ */
+export function warnOfMisspelling<Options extends object>(
+  options: Options | undefined,
+  known: NoInfer<readonly (keyof Options & string)[]>,
+): void {
+  if (typeof options !== 'object') return
+  for (const name in options) {
+    if (known.includes(name)) continue
+    const suggestion = intendedName(options, name, known)
+    if (suggestion !== undefined) warnOfIgnored(name, suggestion)
+  }
+}
+
+/** The known option that an unknown name resembles, unless that option is given too. */
+function intendedName(options: object, name: string, known: readonly string[]): string | undefined {
+  return known.find((one) => Reflect.get(options, one) === undefined && isMisspelling(name, one))
+}
+
+function warnOfIgnored(name: string, suggestion: string): void {
+  warnOnce(`the option ${name} has no effect: did you mean ${suggestion}?`)
 }
 
 function isLenient(rule: OptionRule | undefined): boolean {

@@ -1,4 +1,5 @@
 /** Opens the clients that the flags name. Keep the branch for your own servers, and delete the others. */
+import { allowKeyRetrievalOnLoopback, sqlDriver } from '@lockstep/drivers'
 import {
   createPostgresLocks,
   type Locks,
@@ -45,14 +46,32 @@ async function openEmbedded() {
 }
 
 async function openMysql(server: string, own: string, name: string) {
-  const { createConnection, createPool } = await import('mysql2/promise')
-  const setup = await createConnection({ uri: new URL('/', server).href + new URL(server).search })
+  const { createPool } = await import('mysql2/promise')
+  const open = (uri: string) =>
+    allowKeyRetrievalOnLoopback(createPool({ uri, connectTimeout: connectMs }), uri)
+  const setup = open(new URL('/', server).href + new URL(server).search)
+  const driver = sqlDriver(setup)
   try {
-    await setup.query(`create database if not exists \`${name}\``)
+    await driver.query(`create database if not exists \`${name}\``)
+  } catch (cause) {
+    if (!hasCode(cause, 'ER_DBACCESS_DENIED_ERROR')) throw cause
+    const { rows } = await driver.query('select current_user() account')
+    const account = String(rows[0]?.['account']).replace(/(.*)@(.*)/, "'$1'@'$2'")
+    const databases = name.replace(/[^_]+$/, '%').replaceAll('_', '\\_')
+    const lines = [
+      `each service needs a database of its own, and this account may not create ${name}. Run:`,
+      `GRANT ALL ON \`${databases}\`.* TO ${account};`,
+      `GRANT XA_RECOVER_ADMIN ON *.* TO ${account}; -- not in MariaDB`,
+    ]
+    throw new Error(lines.join('\n  '), { cause })
   } finally {
     await setup.end()
   }
-  return createPool({ uri: own, connectTimeout: connectMs })
+  return open(own)
+}
+
+function hasCode(error: unknown, code: string): boolean {
+  return error instanceof Error && 'code' in error && error.code === code
 }
 
 async function openPostgres(server: string, own: string, name: string) {
@@ -64,6 +83,10 @@ async function openPostgres(server: string, own: string, name: string) {
     await setup.query('select pg_advisory_lock(hashtext($1))', [name])
     const found = await setup.query('select 1 from pg_database where datname = $1', [name])
     if (found.rowCount === 0) await setup.query(`create database "${name}"`)
+  } catch (cause) {
+    if (!hasCode(cause, '42501')) throw cause
+    const text = `each service needs a database of its own, and this role may not create ${name}. Run: ALTER ROLE "${setup.user}" CREATEDB`
+    throw new Error(text, { cause })
   } finally {
     await setup.end()
   }

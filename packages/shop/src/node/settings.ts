@@ -6,7 +6,7 @@ const usage = `Starts the shop's three services, or one replica of one of them.
 
   --database URL    mysql://… or postgres://…; each service creates a database of its own beside that one.
                     Default: an embedded PostgreSQL, which forgets everything at the end
-  --locks URL       redis://…, zookeeper://HOST:PORT or etcd://HOST:PORT. Default: in PostgreSQL
+  --locks URL       redis://…, zookeeper://HOST:PORT or etcd://HOST:PORT. Default: in PostgreSQL; MySQL needs this flag
   --mode MODE       xa (the default), at, tcc or saga. Without it, a stock or account service of its own joins all
   --port N          of the page, or of the one service. Default: a free one
   --items N         the stock of a new sale. Default: 50

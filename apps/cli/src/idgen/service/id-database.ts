@@ -1,4 +1,4 @@
-import type { SqlClient } from '@lockstep/drivers'
+import { allowKeyRetrievalOnLoopback, type SqlClient } from '@lockstep/drivers'
 import { UsageError } from '../../terminal/usage.ts'
 
 /** An open database. */
@@ -19,7 +19,8 @@ export async function openIdDatabase(url: string): Promise<IdDatabase> {
   }
   if (scheme === 'mysql' || scheme === 'mariadb') {
     const { createPool } = await import('mysql2/promise')
-    const pool = createPool({ uri: `mysql:${rest}`, connectionLimit: connections })
+    const uri = `mysql:${rest}`
+    const pool = allowKeyRetrievalOnLoopback(createPool({ uri, connectionLimit: connections }), uri)
     return { database: pool, close: () => pool.end() }
   }
   if (scheme === undefined) {

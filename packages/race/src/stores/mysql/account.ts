@@ -4,6 +4,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import { messageOf } from '@lockstep/process/async'
+import { isLoopback, warnOnce } from '@lockstep/process/internal'
 import { RaceError } from '../../race-error.ts'
 import { type Address, addressOf } from '../address.ts'
 import type { StartContext } from '../context.ts'
@@ -24,6 +25,7 @@ export async function createAccount(url: string, { cleanup }: StartContext): Pro
   const password = `Aa1-${randomBytes(12).toString('hex')}`
   const client = await SqlClient.connect(administrator)
   try {
+    await warnOfKeyRetrieval(url, client)
     await client.run('show engine innodb status')
     cleanup.add({ type: 'account', url, name })
     await client.run(`create database ${name} character set utf8mb4`)
@@ -40,6 +42,17 @@ export async function createAccount(url: string, { cleanup }: StartContext): Pro
     client.close()
   }
   return { ...administrator, user: name, password, database: name }
+}
+
+/** Released race files log in to other machines without having allowed this, so it is not refused. */
+async function warnOfKeyRetrieval(url: string, client: SqlClient): Promise<void> {
+  const { hostname, searchParams } = new URL(url)
+  if (isLoopback(hostname) || searchParams.get('allowPublicKeyRetrieval') === 'true') return
+  const [version = ''] = await client.column('select version()')
+  if (version.includes('MariaDB')) return
+  warnOnce(
+    `the search fetches the public key of MySQL at ${hostname} without TLS, so others on the network could learn the password. If you trust the network, add ?allowPublicKeyRetrieval=true to "mysql"`,
+  )
 }
 
 /** `xids` are the user's prepared branches, whose locks would block the drop. */
