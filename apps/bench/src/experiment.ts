@@ -1,4 +1,5 @@
-import { blankScenario, type Lab, run } from '@lockstep/sim'
+import { type Lab, run } from '@lockstep/sim'
+import { newExperiment } from '@lockstep/sim/internal'
 import { ownCpuUs } from './processes.ts'
 import { median } from './rounds.ts'
 
@@ -21,7 +22,7 @@ export interface ExperimentRow {
  * @throws {Error} if the run does not hold.
  */
 export async function benchExperiment(lab: Lab, rounds: number): Promise<ExperimentRow> {
-  const scenario = blankScenario(lab)
+  const scenario = newExperiment(lab)
   const { verdict, steps, operations, history } = await run(lab, scenario)
   if (verdict.is !== 'holds')
     throw new Error(`the experiment of ${lab.name} has failed: ${verdict.text}`)

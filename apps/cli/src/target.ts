@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs'
 import {
-  blankScenario,
   decodeLink,
   type Experiment,
   type Lab,
@@ -12,6 +11,7 @@ import { labNamed, labs } from '@lockstep/playground/areas'
 import { leadingLesson, splitLink } from '@lockstep/playground/internal'
 import { isLabFile, loadLab } from '@lockstep/playground/load-lab'
 import { messageOf } from '@lockstep/process/async'
+import { newExperiment } from '@lockstep/sim/internal'
 import { readText } from './terminal/text-file.ts'
 import { UsageError } from './terminal/usage.ts'
 
@@ -51,7 +51,7 @@ export async function blankTarget(name: string, labFile: string | undefined): Pr
   const own = labFile === undefined ? undefined : await loadLab(labFile)
   const lab = own?.name === name ? own : await loadLab(name)
   const source = (lab === own ? labFile : undefined) ?? name
-  return { lab, source, scenario: blankScenario(lab), experiment: undefined, isStored: false }
+  return { lab, source, scenario: newExperiment(lab), experiment: undefined, isStored: false }
 }
 
 /** Finds an experiment by its id, or by a page URL that has no scenario of its own. */

@@ -11,6 +11,7 @@ import {
   worded,
   type WordedFact,
 } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import { CatchUp } from './catch-up.ts'
 import { microseconds } from './clock.ts'
 import { Clients, type LoadRecord } from './clients.ts'
@@ -18,6 +19,7 @@ import { Faults } from './faults/faults.ts'
 import { labHooks } from './faults/lab-hooks.ts'
 import type { InjectedFault } from './faults/log.ts'
 import { HistoryLog } from './history.ts'
+import { warnOfDefaultPreset } from './lab/default-preset.ts'
 import type { Invariants, Lab } from './lab/lab.ts'
 import { noInvariants } from './lab/no-invariants.ts'
 import type { Server } from './lab/participant.ts'
@@ -127,6 +129,7 @@ export class Execution<Config, Op, Value> {
     this.#lab = lab
     const resolved = writeOut(lab, scenario)
     checkRunnable(lab, resolved)
+    warnOfDefaultPreset(lab, resolved)
     this.scenario = resolved
     this.#turn = options.turn ?? platformTurn()
     const { onStep, stepsMax = budget.stepsMax, rowsMax = budget.rowsMax } = options
@@ -464,6 +467,15 @@ export function execute<Config, Op, Value>(
   scenario: Scenario<Config, Op>,
   options: ExecutionOptions = {},
 ): Execution<Config, Op, Value> {
+  warnOfMisspelling(options, [
+    'keeping',
+    'invariants',
+    'freeze',
+    'stepsMax',
+    'rowsMax',
+    'turn',
+    'onStep',
+  ])
   return new Execution(lab, scenario, options)
 }
 

@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import { worded, type WordedFact } from '@lockstep/process'
 import { guideSchema } from './guide-parse.ts'
+import { withFittedPreset } from './lab/fitted-preset.ts'
 import type { Lab } from './lab/lab.ts'
 import { mixOf, operationsMax } from './load.ts'
 import { faultKinds, type Scenario } from './scenario.ts'
@@ -238,7 +239,7 @@ export function parseScenario(input: unknown, labs: readonly Lab[]): Scenario {
     const names = labs.map(({ name }) => `'${name}'`).join(' or ')
     throw new ScenarioError('lab', names, input['lab'])
   }
-  const result = v.safeParse(schema(lab), input, { abortEarly: true })
+  const result = v.safeParse(schema(lab), withFittedPreset(lab, input), { abortEarly: true })
   if (result.success) return checkFaults(result.output as Scenario)
   const [issue] = result.issues
   const found = issue.path?.at(-1)?.value ?? issue.input

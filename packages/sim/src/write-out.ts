@@ -1,6 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
 import { refuseConflict, resolveConflicts } from './experiment/conflicts.ts'
 import { Draws } from './draws.ts'
+import { withFittedPreset } from './lab/fitted-preset.ts'
 import { labFor } from './lab/lab-for.ts'
 import type { Draw, GeneratedSettings, Lab } from './lab/lab.ts'
 import { finalReaderId } from './lab/participant.ts'
@@ -24,7 +25,7 @@ export function writeOut<Config, Op, Value>(
   draw: Draw = seededDraw(scenario.seed),
 ): ResolvedScenario<Config, Op> {
   const { faults, work, healMs } = scenario
-  let resolved = withDefaults(lab, scenario, draw)
+  let resolved = withDefaults(lab, withFittedPreset(lab, scenario), draw)
   refuseConflict(lab.form, resolved.config)
   if (!isScripted(work)) {
     const nodes = lab.processes(resolved).flatMap(({ is, id }) => (is === 'node' ? [id] : []))

@@ -8,7 +8,13 @@ import {
   shortScenario,
   withSettings,
 } from '@lockstep/sim'
-import { designLimits, designSetting, openingScenario, partsOf } from '@lockstep/sim/internal'
+import {
+  designLimits,
+  designSetting,
+  newExperiment,
+  openingScenario,
+  partsOf,
+} from '@lockstep/sim/internal'
 import type { Command } from 'commander'
 import { printAdjustments } from '../adjustments.ts'
 import { withRunner } from '../runner.ts'
@@ -83,7 +89,8 @@ async function designsCommand(source: string, options: DesignsOptions): Promise<
 /** A part that `--set` gives is fixed, so it is not among those that the lab compares by default. */
 function choose(lab: Lab, options: DesignsOptions): DesignPlanOptions {
   const usual = orUsageError(noTable, () => planDesigns(lab))
-  const { scenario, adjustments } = adjusted({ lab, scenario: shortScenario(lab) }, options)
+  const short = shortScenario(lab, newExperiment(lab))
+  const { scenario, adjustments } = adjusted({ lab, scenario: short }, options)
   const isSet = (name: string): boolean => Object.hasOwn(options.set ?? {}, name)
   const named = options.parts === 'all' ? undefined : options.parts?.split(',')
   const both = named?.find(isSet)

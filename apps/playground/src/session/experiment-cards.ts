@@ -1,5 +1,4 @@
 import {
-  blankScenario,
   figuresOf,
   finalReaderId,
   type Lab,
@@ -17,6 +16,7 @@ import {
   failureIn,
   faultReport,
   faultsOf,
+  newExperiment,
   openingScenario,
   partsOf,
   presetOf,
@@ -60,7 +60,7 @@ export function shownSettings(lab: Lab, scenario: Scenario): readonly Setting[] 
   if (!settings.some(({ isHidden }) => isHidden)) return settings
   // A link from the command line starts from the blank experiment, and one from the page from its opening.
   const starts = [
-    blankScenario(lab),
+    newExperiment(lab),
     ...(lab.form?.opening || lab.form?.designs ? [openingScenario(lab)] : []),
   ]
   const usuals = starts.map((start) =>

@@ -76,6 +76,7 @@ const etcd: Preset<RaftLabConfig> = {
     forwards: true,
     blocksOnSync: true,
   },
+  yielding: ['electionTimeoutMinMs', 'heartbeatMs'],
   // The `--command-timeout` of etcdctl.
   timeoutMs: 5_000,
   settings: [

@@ -1,4 +1,4 @@
-import { blankScenario } from '../experiment/blank.ts'
+import { blankScenario, newExperiment } from '../experiment/blank.ts'
 import { withoutAbsentees } from '../experiment/placement.ts'
 import type { Lab } from '../lab/lab.ts'
 import type { Scenario } from '../scenario.ts'
@@ -11,7 +11,7 @@ import { designIn } from '../experiment/parts.ts'
  * experiment. Its load, duration and seed are its own, and it has no faults.
  */
 export function shortScenario(lab: Lab, like: Scenario = blankScenario(lab)): Scenario {
-  const blank = blankScenario(lab)
+  const blank = newExperiment(lab)
   const short = { ...blank, ...lab.form?.short }
   const [usual, own] = [writeOut(lab, blank), writeOut(lab, like)]
   const merged = <Key extends 'config' | 'net' | 'disk' | 'clocks'>(key: Key) => {

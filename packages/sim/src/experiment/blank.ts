@@ -1,3 +1,4 @@
+import { noteDefaultPreset } from '../lab/default-preset.ts'
 import type { Lab } from '../lab/lab.ts'
 import { presetOf } from '../lab/preset.ts'
 import { mixOf } from '../load.ts'
@@ -10,8 +11,20 @@ import { blankTimeoutMs, withPreset } from './presets.ts'
 /** The load of a new experiment. It begins when the first election is over, also across sites. */
 const commonLoad: Load = { clients: 4, fromMs: 2_000, thinkMs: 50 }
 
-/** A lab's new experiment: one data centre with fast disks, a light load, no fault, and its first preset. */
+/**
+ * A lab's new experiment: one data centre with fast disks, a light load, no fault, and its first preset. That may be
+ * a known system, such as etcd. Its first run then causes a warning, unless `withSettings` has chosen it with `like`.
+ */
 export function blankScenario<Config, Op, Value>(
+  lab: Lab<Config, Op, Value>,
+): Scenario<Config, Op> {
+  const [preset] = lab.form?.presets ?? []
+  if (preset !== undefined) noteDefaultPreset(preset)
+  return newExperiment(lab)
+}
+
+/** `blankScenario` without its warning, for the page and the commands, which show the preset themselves. */
+export function newExperiment<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
 ): Scenario<Config, Op> {
   const blank: Scenario<Config, Op> = {
@@ -52,7 +65,7 @@ export function blankScenario<Config, Op, Value>(
 export function inLab(from: Lab, scenario: Scenario, to: Lab): Scenario {
   const isOwn = presetOf(from, scenario)?.checked === undefined
   const own = isOwn ? presetOf(to, {}) : undefined
-  const blank = own === undefined ? blankScenario(to) : withPreset(to, blankScenario(to), own)
+  const blank = own === undefined ? newExperiment(to) : withPreset(to, newExperiment(to), own)
   const { seed, nodes, sites, links, faults, healMs, quietMs, finalReadsMs } = scenario
   const { defaultSite, leaderSite } = scenario
   const { mix = {}, ...load } = scenario.load ?? loadFor(scenario)

@@ -1,4 +1,5 @@
 /** The settings that a lab's form and its presets declare. */
+import { noteChosenPreset } from '../lab/default-preset.ts'
 import type { SettingDeclaration } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
 import { presetOf } from '../lab/preset.ts'
@@ -24,7 +25,9 @@ export function presetFields(lab: Lab, resolved: ResolvedScenario): readonly Fie
     applies: true,
     set: (scenario, value) => {
       const preset = presets.find(({ name }) => name === value)
-      return preset === undefined ? scenario : withPreset(lab, scenario, preset)
+      if (preset === undefined) return scenario
+      noteChosenPreset(preset)
+      return withPreset(lab, scenario, preset)
     },
   }
   return [like]

@@ -2,7 +2,7 @@
 import type { NamedDesign } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
 import type { Scenario } from '../scenario.ts'
-import { blankScenario } from './blank.ts'
+import { newExperiment } from './blank.ts'
 import { type Design, designIn, partsOf } from './parts.ts'
 
 /** The setting that chooses a named design. As the only part of a table, it gives each of them a row. */
@@ -32,7 +32,7 @@ export function withDesign(lab: Lab, scenario: Scenario, design: NamedDesign): S
 
 /** What the page opens as a new experiment. Programs and flags rely on `blankScenario`, so that keeps its design. */
 export function openingScenario(lab: Lab): Scenario {
-  const opening = { ...blankScenario(lab), ...lab.form?.opening?.scenario }
+  const opening = { ...newExperiment(lab), ...lab.form?.opening?.scenario }
   const [first] = lab.form?.designs ?? []
   return first === undefined ? opening : withDesign(lab, opening, first)
 }

@@ -1,5 +1,6 @@
 /** The settings of a scenario by name: for the playground's form, for `--set`, and for varying one of them. */
 import { worded } from '@lockstep/process'
+import { withFittedPreset } from '../lab/fitted-preset.ts'
 import { type Adjusted, withFittingFaults, withoutConflicts } from './adjustments.ts'
 import { absentNames } from '../faults/names.ts'
 import type { SettingValue } from '../lab/form.ts'
@@ -130,7 +131,9 @@ function checkEffects(lab: Lab, checked: Scenario, values: object): void {
  * also if one of its faults has lost a participant.
  */
 export function checkEdit(lab: Lab, before: Scenario, after: Scenario): Scenario {
-  lab.form?.check?.(configOf(lab, after), after.like)
+  // An edit is refused if it causes a misfit, but not for one that the preset has already yielded to.
+  const hasYielded = withFittedPreset(lab, before) !== before
+  lab.form?.check?.(configOf(lab, hasYielded ? withFittedPreset(lab, after) : after), after.like)
   const parsed = parseScenario(after, [lab])
   const resolved = writeOut(lab, parsed)
   checkRunnable(lab, resolved)

@@ -57,6 +57,8 @@ export interface Preset<Config = object> {
   /** The keys of `unmodelled` that can decide the result of this scenario. Its figures then carry those sentences. */
   unmodelledIn?(scenario: ResolvedScenario<Config>): readonly string[]
   readonly config: Partial<Config>
+  /** The keys of `config` that fall back to the lab's own values if a scenario's other settings fail the form's `check` with them. */
+  readonly yielding?: readonly string[]
   /** How long a client tries one operation, if not as long as in the lab's new experiment. */
   readonly timeoutMs?: Milliseconds
   /** The original's settings under its own names. They come before the form's. */

@@ -57,6 +57,7 @@ export const zooKeeper: Preset<ZabLabConfig> = {
     exitsAtOnce: true,
     attemptTimeoutMs: 1_000,
   },
+  yielding: ['finalizeWaitMs', 'tickMs'],
   // ZooKeeper's client has no timeout for a call. This is the session timeout of zkCli.
   timeoutMs: 30_000,
   settings: [
