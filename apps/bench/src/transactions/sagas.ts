@@ -37,7 +37,9 @@ export async function sagaRates(
   options: TransactionBenchOptions,
 ): Promise<readonly TransactionRow[]> {
   const database = new Pool({ connectionString: server.url }).on('error', () => undefined)
-  const systemDatabaseUrl = server.url.replace(/\w+$/, 'dbos')
+  // This is DBOS's default. Otherwise it sets it in a query that overlaps a connection's first one, of which `pg` warns.
+  const idleTimeout = encodeURIComponent('-c idle_in_transaction_session_timeout=60000')
+  const systemDatabaseUrl = server.url.replace(/\w+$/, `dbos?options=${idleTimeout}`)
   DBOS.setConfig({
     name: 'bench',
     systemDatabaseUrl,

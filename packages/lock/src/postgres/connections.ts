@@ -81,10 +81,16 @@ function withListeners(
 }
 
 function queryableOf(client: object, runner: SqlRunner, driver: SqlDriver): Queryable {
+  // A renewal can overlap `extend` or `release`, and `pg` has deprecated its own queue.
+  let previous: Promise<unknown> = Promise.resolve()
   return {
     dialect: 'postgres',
     handshakeId: handshakeIdOf(client),
-    query: (sql, values) => runner.query(sql, values),
+    query(sql, values) {
+      const result = previous.then(() => runner.query(sql, values))
+      previous = result.catch(() => undefined)
+      return result
+    },
     require: (feature, versions) => driver.require(feature, versions),
   }
 }
