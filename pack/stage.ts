@@ -18,7 +18,9 @@ interface Manifest {
 }
 
 const root = join(import.meta.dirname, '..')
-const staged = join(root, 'dist/packages')
+/** Tests name another folder. */
+const dist = process.argv[2] ?? join(root, 'dist')
+const staged = join(dist, 'packages')
 
 /** npm treats a linked folder as a project: it would install even its `devDependencies`, and run its scripts. */
 const isLeftOut = (field: string): boolean => /dependencies|^(scripts|bin|files)$/i.test(field)
@@ -44,3 +46,7 @@ for (const path of globSync('{packages,apps}/*/package.json', { cwd: root })) {
   const manifest = JSON.parse(readFileSync(join(root, path), 'utf8')) as Manifest
   if (manifest.private !== true) await stage(join(root, dirname(path)), manifest)
 }
+// The packages' READMEs link to these by relative paths.
+await rm(join(dist, 'docs'), { recursive: true, force: true })
+for (const path of globSync(['docs/*.md', '{README*,CONTRIBUTING}.md'], { cwd: root }))
+  await cp(join(root, path), join(dist, path))

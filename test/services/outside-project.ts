@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process'
-import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { globSync } from 'node:fs'
+import { cp, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join, relative } from 'node:path'
 import { promisify } from 'node:util'
 import { type PublishedPackage, published } from '../published.ts'
@@ -11,10 +12,16 @@ export const machineNode: string = process.env['npm_node_execpath'] ?? process.e
 
 /** Packs the all-in-one package into a folder, and returns its path. All packages must have been built. */
 export async function packAllInOne(folder: string): Promise<string> {
+  // Each test packs a root of its own, because another one may be staging just now.
+  const own = join(folder, 'root')
+  for (const path of globSync(['package.json', '*.md', 'LICENSE', 'NOTICE', 'pack/*.js'], {
+    cwd: root,
+  }))
+    await cp(join(root, path), join(own, path))
   // `prepack` would also build, and so replace files that other tests are reading.
-  await outputOf(root, process.execPath, ['pack/stage.ts'])
+  await outputOf(root, process.execPath, ['pack/stage.ts', join(own, 'dist')])
   const flags = ['--ignore-scripts', '--silent', `--pack-destination=${folder}`]
-  return join(folder, await outputOf(root, 'npm', ['pack', ...flags]))
+  return join(folder, await outputOf(own, 'npm', ['pack', ...flags]))
 }
 
 /** Packs all published packages into a folder. They must have been built. */
@@ -40,6 +47,12 @@ export class OutsideProject {
   async installAllInOne(source: string, others: readonly string[] = []): Promise<void> {
     const dependencies = Object.fromEntries(others.map((name) => [name, '*']))
     await this.#install({ dependencies }, [source])
+  }
+
+  /** Installs as a user does: without our lockfile, so each dependency has the newest version in its range. */
+  async installNewest(...packages: readonly string[]): Promise<void> {
+    await this.write('package.json', JSON.stringify({ type: 'module' }))
+    await this.run('npm', 'install', '--no-audit', '--no-fund', ...packages)
   }
 
   /** Installs some of our packages, each from its own tarball. */

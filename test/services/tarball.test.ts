@@ -1,5 +1,6 @@
 /** The all-in-one tarball installs, imports and starts. `long/tarballs.test.ts` has its types, examples and single packages. */
-import { join } from 'node:path'
+import { existsSync, globSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { temporaryDirectory } from '@lockstep/servers'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { entryPointsOf, libraries } from '../published.ts'
@@ -23,4 +24,16 @@ test.each([
   const code = `for (const name of process.argv.slice(1)) if (${load}(name)) console.log(name)`
   const loaded = await project.run(machineNode, `--input-type=${type}`, '-e', code, ...entryPoints)
   expect(loaded.split('\n')).toEqual(entryPoints)
+})
+
+test("the READMEs' links to the manual lead to installed files", () => {
+  const readmes = globSync(join(project.path, 'node_modules/lockstep/dist/packages/*/README*.md'))
+  const targets = readmes.flatMap((readme) =>
+    Array.from(
+      readFileSync(readme, 'utf8').matchAll(/\]\((\.\.\/\.\.\/[^)#]+\.md)/g),
+      ([, link = '']) => join(dirname(readme), link),
+    ),
+  )
+  expect(targets).not.toEqual([])
+  expect(targets.filter((path) => !existsSync(path))).toEqual([])
 })
