@@ -26,6 +26,7 @@
  * unknown outcome may take effect at any time after its call, or never.
  */
 import { type History, type Verdict, worded } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { Model } from './model.ts'
 import type { LinearizabilityResult } from './result.ts'
 import { LinearizabilitySearch, type SearchLimits, sliceSteps } from './search.ts'
@@ -59,6 +60,7 @@ export function checkLinearizable<Op, Value, State>(
   history: History<Op, Value>,
   options: LinearizabilityOptions = {},
 ): LinearizabilityResult<Op, Value> {
+  warnOfMisspelling(options, ['keepGoing'])
   const search = new LinearizabilitySearch(model, history, options)
   while (search.run(sliceSteps) === 'running') {
     if (options.keepGoing?.() === false)

@@ -1,4 +1,5 @@
 import { type FactValue, type History, worded, type WordedFact } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import { type Evidence, evidenceOf } from './evidence.ts'
 import type { Model } from './model.ts'
 import { type Operation, operationsOf } from './operation.ts'
@@ -49,6 +50,7 @@ export class LinearizabilitySearch<Op, Value, State> {
     history: History<Op, Value>,
     limits: SearchLimits = {},
   ) {
+    warnOfMisspelling(limits, ['stepsMax', 'memoEntriesMax', 'evidenceStepsMax'])
     this.#model = model
     this.#limits = {
       stepsMax: limits.stepsMax ?? 10_000_000,

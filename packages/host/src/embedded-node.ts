@@ -1,4 +1,5 @@
 import type { Milliseconds, Signal } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import { refusalsBy } from '@lockstep/process/replication'
 import type { Embedding } from './embedding.ts'
 
@@ -45,7 +46,9 @@ export class EmbeddedNode {
   }
 
   /** Resolves once the node has joined its cluster. Rejects if half of the peers refuse it. */
-  async ready({ signal, timeoutMs = 60_000 }: ReadyOptions = {}): Promise<void> {
+  async ready(options: ReadyOptions = {}): Promise<void> {
+    warnOfMisspelling(options, ['signal', 'timeoutMs'])
+    const { signal, timeoutMs = 60_000 } = options
     const { host, port, peers } = this.#embedding
     const deadline = port.elapsed() + timeoutMs
     const notReady = (code: NotReadyCode, ...reasons: readonly string[]): Error =>

@@ -1,4 +1,5 @@
 import { orAborted, type Signal, throwIfAborted } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import { IdError } from './id-error.ts'
 import type { IdObserver } from './observer.ts'
 
@@ -56,8 +57,10 @@ export async function batchFromStore(
   take: () => Promise<readonly bigint[]>,
   observer: IdObserver | undefined,
   count: number,
-  { signal }: NextOptions = {},
+  options: NextOptions = {},
 ): Promise<readonly bigint[]> {
+  warnOfMisspelling(options, ['signal'])
+  const { signal } = options
   checkBatch(count)
   throwIfAborted(signal)
   if (count === 0) return []

@@ -1,3 +1,4 @@
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { RaceFile } from './file/race-file.ts'
 import { settingsOf } from './file/read-settings.ts'
 import type { RaceOptions } from './options.ts'
@@ -17,6 +18,7 @@ export async function race(
   file: string | RaceFile,
   options: RaceOptions = {},
 ): Promise<RaceResult> {
+  warnOfMisspelling(options, ['signal', 'onProgress', 'replays', 'replay', 'breakpoint'])
   const { signal = new AbortController().signal, replays = 5, breakpoint } = options
   if (!Number.isInteger(replays) || replays < 1)
     throw new RangeError('replays must be a whole number from 1')

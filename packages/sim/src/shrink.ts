@@ -1,4 +1,5 @@
 import type { TimedFault, Verdict } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import { designIn } from './experiment/parts.ts'
 import type { ExecutionOptions } from './execution.ts'
 import type { Lab } from './lab/lab.ts'
@@ -56,6 +57,7 @@ export async function shrink<Config, Op, Value>(
   scenario: Scenario<Config, Op>,
   options: ShrinkOptions = {},
 ): Promise<Shrunk<Config, Op> | undefined> {
+  warnOfMisspelling(options, ['runsMax', 'isSame', 'isAllowed', 'onRun'])
   const search = new Shrinker(lab, options)
   const written = writeOut(lab, scenario)
   const first = await run(lab, written, options)

@@ -1,4 +1,5 @@
 import type { Verdict } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { ExecutionOptions, Run } from './execution.ts'
 import { countFaults, type FaultCounts, mergeFaultCounts } from './faults/counts.ts'
 import { hasNoSuccess } from './figures/samples.ts'
@@ -78,8 +79,10 @@ export function swarmScenario<Config, Op, Value>(
 export async function swarm<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   scenario: Scenario<Config, Op>,
-  { firstSeed, runs, guided = false, onViolation, onRun, ...options }: SwarmOptions<Config, Op>,
+  given: SwarmOptions<Config, Op>,
 ): Promise<SwarmReport> {
+  warnOfMisspelling(given, ['firstSeed', 'runs', 'guided', 'onViolation', 'onRun'])
+  const { firstSeed, runs, guided = false, onViolation, onRun, ...options } = given
   let report = emptySwarm
   const guidance = guided ? new Guidance(lab, scenario) : undefined
   for (let seed = firstSeed; seed < firstSeed + runs; seed++) {

@@ -1,5 +1,5 @@
 import { Cancellation, type Signal } from '@lockstep/process'
-import { captureContext } from '@lockstep/process/internal'
+import { captureContext, warnOfMisspelling } from '@lockstep/process/internal'
 import type { Coordinator } from './core/coordinator.ts'
 import { asCurrent, type CurrentTransaction } from './core/current.ts'
 import { runOptionRules, type RunOptions } from './core/coordinator-options.ts'
@@ -33,6 +33,7 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
 
   /** Begins a transaction. Its time limit runs from now on. @throws {TxError} */
   begin(own: RunOptions = {}): Promise<GlobalTransaction<All, In>> {
+    warnOfMisspelling(own, ['timeoutMs', 'mode', 'signal', 'isReadOnly'])
     const signals = [this.#options.signal, own.signal].flatMap((signal) => signal ?? [])
     const either = signals.length === 2 ? eitherOf(signals) : undefined
     const isReadOnly = own.isReadOnly === true || this.#options.isReadOnly === true

@@ -1,4 +1,5 @@
 import type { History } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import { callTableOf } from '../columns/call-table.ts'
 import { Tape } from '../columns/tape.ts'
 import type { Value } from '../columns/value.ts'
@@ -40,6 +41,13 @@ export async function readHistory(
   text: string | Iterable<string> | AsyncIterable<string>,
   limits: Partial<FileLimits> = {},
 ): Promise<HistoryFile> {
+  warnOfMisspelling(limits, [
+    'depthMax',
+    'tokenLengthMax',
+    'eventLengthMax',
+    'fileLengthMax',
+    'eventsMax',
+  ])
   const all = { ...fileLimits, ...limits }
   const tape = new Tape()
   const recorder = new Recorder(tape, all.eventsMax)

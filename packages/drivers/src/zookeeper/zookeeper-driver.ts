@@ -1,5 +1,5 @@
 import { setAlarm, systemClock } from '@lockstep/process'
-import { platform } from '@lockstep/process/internal'
+import { platform, warnOfMisspelling } from '@lockstep/process/internal'
 import { DriverError } from '../driver-error.ts'
 import { hasMethods } from '../methods.ts'
 import type { NodeBuffer, NodeZooKeeperClient, NodeZooKeeperSession } from './client.ts'
@@ -43,12 +43,13 @@ export function zooKeeperDriver(given: ZooKeeperClient): ZooKeeperDriver {
  */
 export function openZooKeeperSession(
   client: NodeZooKeeperSession,
-  { acl }: { readonly acl?: readonly object[] | undefined } = {},
+  options: { readonly acl?: readonly object[] | undefined } = {},
 ): ZooKeeperSession {
+  warnOfMisspelling(options, ['acl'])
   const requests = new ZooKeeperRequests(client)
   keepConnected(client, requests)
   return {
-    ...driverOf(client, requests, acl),
+    ...driverOf(client, requests, options.acl),
     ended: requests.ended,
     async createdBy(path) {
       const stat = await requests.ifThere((done) => client.exists(path, done))

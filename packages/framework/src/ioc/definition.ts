@@ -1,3 +1,4 @@
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { BeanType } from './bean-type.ts'
 import {
   type ResolvedValue,
@@ -184,6 +185,20 @@ function definitionOf(
   options: CheckedOptions = {},
   isConstructed = false,
 ): BeanDefinition {
+  warnOfMisspelling(options, [
+    'name',
+    'aliases',
+    'scope',
+    'dependsOn',
+    'lazy',
+    'primary',
+    'candidate',
+    'order',
+    'provides',
+    'properties',
+    'initMethod',
+    'destroyMethod',
+  ])
   return {
     name: options.name ?? nameOf(type),
     aliases: options.aliases ?? noNames,

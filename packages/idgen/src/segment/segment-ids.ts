@@ -22,7 +22,7 @@ import {
   throwIfAborted,
 } from '@lockstep/process'
 import { option, type OptionRules, withDeadline } from '@lockstep/process/async'
-import { tracerRule } from '@lockstep/process/internal'
+import { tracerRule, warnOfMisspelling } from '@lockstep/process/internal'
 import type { Tracer } from '@lockstep/process/observe'
 import { storeDeadline } from '../deadline.ts'
 import { batchMax, checkBatch, type NextOptions, type SyncIdGenerator } from '../generator.ts'
@@ -130,12 +130,16 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
   }
 
   /** Loads the first segment if there is none, so that `nextSync` can issue ids. */
-  async prepare({ signal }: NextOptions = {}): Promise<void> {
+  async prepare(options: NextOptions = {}): Promise<void> {
+    warnOfMisspelling(options, ['signal'])
+    const { signal } = options
     throwIfAborted(signal)
     if (this.held === 0) await orAborted(this.#load(), signal)
   }
 
-  next({ signal }: NextOptions = {}): Promise<bigint> {
+  next(options: NextOptions = {}): Promise<bigint> {
+    warnOfMisspelling(options, ['signal'])
+    const { signal } = options
     if (signal?.aborted !== true) {
       const id = this.#take()
       if (id !== undefined) {
@@ -164,7 +168,9 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
     throw this.#refused(failure ?? new IdError('exhausted', text))
   }
 
-  async nextBatch(count: number, { signal }: NextOptions = {}): Promise<readonly bigint[]> {
+  async nextBatch(count: number, options: NextOptions = {}): Promise<readonly bigint[]> {
+    warnOfMisspelling(options, ['signal'])
+    const { signal } = options
     checkBatch(count)
     return this.#collect(count, signal)
   }

@@ -13,7 +13,7 @@ import type { SqlResult } from '@lockstep/drivers'
 import type { DurableSql } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { tracerRule } from '@lockstep/process/internal'
+import { tracerRule, warnOfMisspelling } from '@lockstep/process/internal'
 import type { Tracer } from '@lockstep/process/observe'
 import { batchFromStore, type IdGenerator, idMax, type NextOptions } from '../generator.ts'
 import { RegressionGuard, type IdRange, storeBehind } from '../regression-guard.ts'
@@ -97,7 +97,9 @@ export class DatabaseSequence implements IdGenerator<bigint> {
    *
    * @throws {IdError} `invalid-option` or `unavailable`.
    */
-  async create({ start = 1n, step = 1n, highest = idMax }: SequenceShape = {}): Promise<void> {
+  async create(options: SequenceShape = {}): Promise<void> {
+    warnOfMisspelling(options, ['start', 'step', 'highest'])
+    const { start = 1n, step = 1n, highest = idMax } = options
     checkExact({ start, step, highest })
     if (step < 1n || step > stepMax || start < 0n || highest > idMax || start > highest) {
       const text = `a sequence cannot go from ${start} to ${highest} in steps of ${step}`

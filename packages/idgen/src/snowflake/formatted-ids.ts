@@ -1,4 +1,5 @@
 import { throwIfAborted } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import { checkBatch, type NextOptions, type SyncIdGenerator } from '../generator.ts'
 import type { Pacer } from './pacer.ts'
 
@@ -22,7 +23,9 @@ export class FormattedIds<Id> implements SyncIdGenerator<Id> {
     return this.#pacer.next(this.#write, options)
   }
 
-  async nextBatch(count: number, { signal }: NextOptions = {}): Promise<readonly Id[]> {
+  async nextBatch(count: number, options: NextOptions = {}): Promise<readonly Id[]> {
+    warnOfMisspelling(options, ['signal'])
+    const { signal } = options
     checkBatch(count)
     throwIfAborted(signal)
     const ids: Id[] = []

@@ -10,6 +10,7 @@ import {
   systemClock,
   throwIfAborted,
 } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { NextOptions } from '../generator.ts'
 import { IdError } from '../id-error.ts'
 import type { IdObserver } from '../observer.ts'
@@ -65,7 +66,9 @@ export class Pacer {
   }
 
   /** Claims the next id as soon as there is one, and returns the result of `make`. */
-  async next<Id>(make: () => Id, { signal }: NextOptions = {}): Promise<Id> {
+  async next<Id>(make: () => Id, options: NextOptions = {}): Promise<Id> {
+    warnOfMisspelling(options, ['signal'])
+    const { signal } = options
     throwIfAborted(signal)
     while (!this.tryClaim(true)) await this.wait(signal)
     return make()

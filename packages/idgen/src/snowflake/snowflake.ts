@@ -8,6 +8,7 @@
  *   caller or a lease must guarantee this.
  */
 import { type Milliseconds, throwIfAborted } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import { checkBatch, type NextOptions, type SyncIdGenerator } from '../generator.ts'
 import { IdError } from '../id-error.ts'
 import { monitorOf } from '../monitor.ts'
@@ -122,7 +123,9 @@ export class Snowflake implements SyncIdGenerator<bigint> {
    *
    * @throws {IdError} like `next`.
    */
-  async nextInto(ids: BigUint64Array, { signal }: NextOptions = {}): Promise<void> {
+  async nextInto(ids: BigUint64Array, options: NextOptions = {}): Promise<void> {
+    warnOfMisspelling(options, ['signal'])
+    const { signal } = options
     throwIfAborted(signal)
     for (let filled = this.#fillFrom(ids, 0, true); filled < ids.length; ) {
       await this.#pacer.wait(signal)

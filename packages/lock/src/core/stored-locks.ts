@@ -23,6 +23,7 @@ import {
   Outage,
   reportTo,
   tracerRule,
+  warnOfMisspelling,
 } from '@lockstep/process/internal'
 import type { Observer, Tracer } from '@lockstep/process/observe'
 import { Acquisition, type ClientContext } from './acquisition.ts'
@@ -127,6 +128,7 @@ export class StoredLocks implements Locks {
   }
 
   async tryAcquire(resource: string, options: LockOptions = {}): Promise<Lock | undefined> {
+    warnOfMisspelling(options, ['ttlMs', 'holdersMax', 'signal'])
     const held = await this.#run(resource, options, (call) => call.try())
     return held && this.#hold(held, (lock) => lock)
   }
@@ -168,6 +170,7 @@ export class StoredLocks implements Locks {
     options: AcquireOptions,
     use: (lock: Lock) => Result | Promise<Result>,
   ): Promise<Result> {
+    warnOfMisspelling(options, ['ttlMs', 'holdersMax', 'signal', 'waitMs', 'within'])
     const { within } = options
     if (within instanceof LockHandle && within.resource === resource) {
       options.signal?.throwIfAborted()

@@ -1,4 +1,4 @@
-import { html, type Markup } from '@lockstep/process/internal'
+import { html, type Markup, warnOfMisspelling } from '@lockstep/process/internal'
 import { oneLine } from '../proxy/text.ts'
 import type { RaceResult } from '../result.ts'
 import { type Line, type RaceReportOptions, type Report, reportOf } from './report.ts'
@@ -11,6 +11,7 @@ export const pageStart = '<!doctype html>\n<!-- Written by lockstep race. -->\n'
 
 /** Writes the report of a search as one HTML page, which has no scripts and loads nothing. */
 export function raceReportPage(result: RaceResult, options: RaceReportOptions = {}): string {
+  warnOfMisspelling(options, ['language', 'width', 'subject', 'replayCommand', 'lessonUrl'])
   const report = reportOf(result, options)
   const { words, title, lead, origin, rows, sections } = report
   const subject = oneLine(options.subject ?? '')

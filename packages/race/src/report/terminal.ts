@@ -1,3 +1,4 @@
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { RaceResult } from '../result.ts'
 import { type Line, type RaceReportOptions, type Report, reportOf } from './report.ts'
 import type { Row, Span } from './rows.ts'
@@ -13,6 +14,7 @@ const signs = { marked: '*', transaction: '|', wait: ':' } as const
 
 /** Writes the report of a search as plain text, with a column for each request. It has no control characters but line feeds. */
 export function raceReport(result: RaceResult, options: RaceReportOptions = {}): string {
+  warnOfMisspelling(options, ['language', 'width', 'subject', 'replayCommand', 'lessonUrl'])
   const report = reportOf(result, options)
   const width = Math.max(widthMin, options.width ?? 100)
   const { title, lead, origin, rows, sections } = report

@@ -1,3 +1,4 @@
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { Lab } from '../lab/lab.ts'
 import { type DesignPlanOptions, planDesigns } from './plan.ts'
 import { type DesignPlan, type DesignRow, fillTable, type OnDesignProgress } from './table.ts'
@@ -21,6 +22,7 @@ export async function compareDesigns(
   lab: Lab,
   options: CompareDesignsOptions = {},
 ): Promise<DesignTable> {
+  warnOfMisspelling(options, ['onProgress'])
   const plan = planDesigns(lab, options)
   const rows = await fillTable(
     plan,

@@ -1,4 +1,5 @@
 import { worded } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { SettingDeclaration } from '../lab/form.ts'
 import type { Lab } from '../lab/lab.ts'
 import type { Scenario } from '../scenario.ts'
@@ -36,6 +37,7 @@ export function comparedParts(lab: Lab): readonly string[] {
 
 /** The rows and columns of a table of designs. Throws a `ScenarioError` for options that make no table. */
 export function planDesigns(lab: Lab, options: DesignPlanOptions = {}): DesignPlan {
+  warnOfMisspelling(options, ['scenario', 'parts', 'designs', 'fixed', 'seeds'])
   const names = partsOf(lab).map(({ name }) => name)
   const failures = (lab.form?.failures ?? []).map(({ name }) => name)
   if (names.length === 0 || failures.length === 0) {

@@ -1,4 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import { blockingGlobalAccess } from '../core/current.ts'
 import { asStored } from '../core/stored-value.ts'
 import type { Fences } from '../tcc/fence.ts'
@@ -40,8 +41,10 @@ export class Barrier<Session> {
   run<Result>(
     key: string,
     work: (session: Session) => Promise<Result>,
-    { sagaKey }: BarrierOptions = {},
+    options: BarrierOptions = {},
   ): Promise<Result> {
+    warnOfMisspelling(options, ['sagaKey'])
+    const { sagaKey } = options
     if (sagaKey !== undefined && !isSagaKey(sagaKey))
       return Promise.reject(
         new TxError('invalid-option', 'sagaKey must be the key that the step was given'),

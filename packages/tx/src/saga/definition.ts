@@ -1,5 +1,6 @@
 import type { AbortSignal, Milliseconds } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import { anyDuration, checkTxOptions } from '../core/options.ts'
 import { TxError } from '../core/tx-error.ts'
 import { diagramOf } from './diagram.ts'
@@ -185,6 +186,7 @@ export class Saga<Input, Results extends object = object> {
     part: Saga<PartInput, PartResults>,
     options: PartOptions<Input, Pick<Results, After>, PartInput, After>,
   ): Saga<Input, Results & Readonly<Record<Name, PartResults>>> {
+    warnOfMisspelling(options, ['after', 'input'])
     const before = this.#predecessors(name, options.after)
     const prefix = `${name}/`
     const own = (results: StepCall['results']): StepCall['results'] =>

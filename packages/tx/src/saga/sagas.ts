@@ -17,7 +17,7 @@ import {
   systemClock,
 } from '@lockstep/process'
 import { endsWithin, messageOf, option } from '@lockstep/process/async'
-import { tracerRule, withoutTransactions } from '@lockstep/process/internal'
+import { tracerRule, warnOfMisspelling, withoutTransactions } from '@lockstep/process/internal'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import { clockRule, anyDuration, checkTxOptions } from '../core/options.ts'
 import { checkStoreId, ownSagaIn, sagaId, type SagaIssuer } from '../core/saga-id.ts'
@@ -170,6 +170,7 @@ export class Sagas {
     input: Input,
     options: SagaOptions = {},
   ): Promise<Finished<Results>> {
+    warnOfMisspelling(options, ['timeoutMs', 'signal'])
     if (this.#refusal !== undefined) throw this.#refusal
     const { timeoutMs, signal } = options
     const invalid = invalidTimeoutError(timeoutMs)

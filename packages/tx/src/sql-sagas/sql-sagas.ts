@@ -14,7 +14,7 @@
 import { withCallerReserve, withReserve } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { messageOf, option } from '@lockstep/process/async'
-import { Wakeup } from '@lockstep/process/internal'
+import { Wakeup, warnOfMisspelling } from '@lockstep/process/internal'
 import { randomId } from '../core/jitter.ts'
 import { checkTxOptions } from '../core/options.ts'
 import { ownSagaIn, sagaId, type SagaIssuer } from '../core/saga-id.ts'
@@ -156,6 +156,7 @@ export class SqlSagas {
     input: Input,
     options: StartOptions & WaitOptions = {},
   ): Promise<Finished<Results>> {
+    warnOfMisspelling(options, ['signal'])
     const row = this.#newRow(saga, input, options)
     return await this.#watching(row.id, async (watch) => {
       await this.#insert(row)
@@ -189,6 +190,7 @@ export class SqlSagas {
     id: string,
     options: WaitOptions = {},
   ): Promise<Finished<Results>> {
+    warnOfMisspelling(options, ['signal'])
     return this.#watching(id, (watch) => this.#result<Results>(id, watch, options))
   }
 

@@ -13,6 +13,7 @@ import {
   type OptionRules,
   Semaphore,
 } from '@lockstep/process/async'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import { Backoff, inTurn } from '@lockstep/process/replication'
 import { operationBytesMax } from './config.ts'
 import type { ClientResult, RefusalCode } from './messages.ts'
@@ -123,7 +124,9 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
   }
 
   /** Broadcasts an operation, which all servers apply. */
-  write(op: Operation, { signal }: ZabCallOptions = {}): Promise<Outcome<Answer>> {
+  write(op: Operation, options: ZabCallOptions = {}): Promise<Outcome<Answer>> {
+    warnOfMisspelling(options, ['signal'])
+    const { signal } = options
     const call = { signal, isInFlight: false }
     return this.#serialized(call, (remainingMs) => this.#write(op, remainingMs, call))
   }
@@ -132,7 +135,9 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
    * Queries this client's server. Its state may be older than that of others, but it is never older than what
    * this client has seen.
    */
-  read(query: Query, { signal }: ZabCallOptions = {}): Promise<Outcome<Answer>> {
+  read(query: Query, options: ZabCallOptions = {}): Promise<Outcome<Answer>> {
+    warnOfMisspelling(options, ['signal'])
+    const { signal } = options
     return this.#serialized({ signal, isInFlight: false }, async (remainingMs) => {
       if (!fits(query, operationBytesMax)) return { type: 'refused', code: 'bad-operation' }
       const read = { type: 'Read', seen: this.#lastZxidSeen, query }

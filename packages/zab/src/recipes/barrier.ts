@@ -1,4 +1,5 @@
 import { checkOptions, option } from '@lockstep/process/async'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { TreeClient } from '../tree/client/client.ts'
 import type { TreeCallOptions } from '../tree/client/options.ts'
 import { orThrow } from '../tree/client/outcome.ts'
@@ -15,8 +16,10 @@ export async function waitAtBarrier(
   client: TreeClient,
   path: string,
   count: number,
-  { signal }: TreeCallOptions = {},
+  options: TreeCallOptions = {},
 ): Promise<void> {
+  warnOfMisspelling(options, ['signal'])
+  const { signal } = options
   checkOptions({ count }, { count: option.required(option.count()) })
   const [waiting, open] = [`${path}/waiting`, `${path}/open`]
   const own = await createEntry(client, waiting, '', { signal })

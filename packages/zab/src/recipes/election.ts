@@ -1,4 +1,5 @@
 import { type AbortSignal, Cancellation, type Signal } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { TreeClient } from '../tree/client/client.ts'
 import type { Listener } from '../tree/client/listeners.ts'
 import type { TreeCallOptions } from '../tree/client/options.ts'
@@ -35,8 +36,10 @@ export async function lead<Value>(
   client: TreeClient,
   path: string,
   work: (leadership: Leadership) => Promise<Value>,
-  { signal }: TreeCallOptions = {},
+  options: TreeCallOptions = {},
 ): Promise<Value> {
+  warnOfMisspelling(options, ['signal'])
+  const { signal } = options
   const own = await createEntry(client, path, '', { signal })
   const deposed = new Cancellation()
   const onEvent: Listener = ({ type }) => {

@@ -1,3 +1,4 @@
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { TreeClient } from '../tree/client/client.ts'
 import type { TreeCallOptions } from '../tree/client/options.ts'
 import { failedWith, isTransient, orThrow } from '../tree/client/outcome.ts'
@@ -28,7 +29,9 @@ export class Group {
   }
 
   /** Adds a member that lives as long as the session. */
-  async join(data: string, { signal }: TreeCallOptions = {}): Promise<GroupMember> {
+  async join(data: string, options: TreeCallOptions = {}): Promise<GroupMember> {
+    warnOfMisspelling(options, ['signal'])
+    const { signal } = options
     const client = this.#client
     const path = await createEntry(client, this.#path, data, { signal, whileSessionOf: client })
     return { id: nameOf(path), data }
@@ -45,7 +48,9 @@ export class Group {
   }
 
   /** Yields the members, the oldest first: now, and after changes. A slow reader skips some changes. */
-  async *watch({ signal }: TreeCallOptions = {}): AsyncGenerator<readonly GroupMember[], void> {
+  async *watch(options: TreeCallOptions = {}): AsyncGenerator<readonly GroupMember[], void> {
+    warnOfMisspelling(options, ['signal'])
+    const { signal } = options
     const client = this.#client
     await ensurePath(client, this.#path, { signal })
     for (let known: string | undefined; ; ) {

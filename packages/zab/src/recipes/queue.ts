@@ -1,3 +1,4 @@
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { TreeClient } from '../tree/client/client.ts'
 import type { TreeCallOptions } from '../tree/client/options.ts'
 import { failed, failedWith, orThrow, TreeError } from '../tree/client/outcome.ts'
@@ -32,7 +33,9 @@ export class Queue {
   }
 
   /** Adds an item at the end. */
-  async offer(data: string, { signal }: TreeCallOptions = {}): Promise<void> {
+  async offer(data: string, options: TreeCallOptions = {}): Promise<void> {
+    warnOfMisspelling(options, ['signal'])
+    const { signal } = options
     await this.#prepare({ signal, whileSessionOf: this.#client })
     const item = {
       type: 'create',
@@ -46,7 +49,9 @@ export class Queue {
   }
 
   /** Removes the oldest item and returns it. Waits while the queue is empty. */
-  async take({ signal }: TreeCallOptions = {}): Promise<string> {
+  async take(options: TreeCallOptions = {}): Promise<string> {
+    warnOfMisspelling(options, ['signal'])
+    const { signal } = options
     const client = this.#client
     await this.#prepare({ signal })
     return waitFor(client, signal, async (watch) => {

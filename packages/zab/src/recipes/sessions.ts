@@ -1,4 +1,5 @@
 import { type Signal, throwIfAborted } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { TreeClient } from '../tree/client/client.ts'
 import type { TreeCallOptions } from '../tree/client/options.ts'
 import { TreeError } from '../tree/client/outcome.ts'
@@ -13,8 +14,10 @@ import { TreeError } from '../tree/client/outcome.ts'
 export async function acrossSessions<Value>(
   connect: () => TreeClient | Promise<TreeClient>,
   work: (client: TreeClient) => Promise<Value>,
-  { signal }: TreeCallOptions = {},
+  options: TreeCallOptions = {},
 ): Promise<Value> {
+  warnOfMisspelling(options, ['signal'])
+  const { signal } = options
   for (;;) {
     throwIfAborted(signal)
     const done = await inSession(await connect(), work, signal)

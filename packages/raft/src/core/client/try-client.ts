@@ -8,6 +8,7 @@ import {
   unlessAborted,
 } from '@lockstep/process'
 import { checkOptions, type OptionRule, type OptionRules, option } from '@lockstep/process/async'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import { wrongIn } from '@lockstep/process/validation'
 import { raftDefaults } from '../config.ts'
 import type { Configuration, MembershipChange } from '../configuration.ts'
@@ -181,6 +182,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
 
   /** Proposes a command, waiting for a free in-flight slot if necessary. The value is the state machine's result. */
   async propose(command: Command, options?: CallOptions): Promise<Outcome<Result>> {
+    warnOfMisspelling(options, ['signal', 'timeoutMs'])
     const refusal = this.refusalOf(command)
     if (refusal !== undefined) return refusal
     const signal = options?.signal
@@ -215,6 +217,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
 
   /** Runs a read-only query on any node. */
   async query(query: Query, options?: ReadOptions): Promise<Outcome<Result>> {
+    warnOfMisspelling(options, ['signal', 'timeoutMs', 'from'])
     const problem = validateQuery(query, this.#format)
     if (problem !== undefined) return malformed(wrongIn('the query', problem))
     const request = { type: 'ClientRead', op: query, from: options?.from ?? 'any' }
@@ -227,6 +230,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     to: NodeId,
     options?: CallOptions,
   ): Promise<Outcome<undefined, FailureCode | 'unknown-member'>> {
+    warnOfMisspelling(options, ['signal', 'timeoutMs'])
     const request = { type: 'TransferLeadership', to }
     const response = await this.#callLeader(request, options)
     if (response.result?.type === 'transferring') return { type: 'ok', value: undefined }
@@ -241,6 +245,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     change: MembershipChange,
     options: ChangeOptions = {},
   ): Promise<MembershipOutcome> {
+    warnOfMisspelling(options, ['signal', 'timeoutMs', 'patienceMs'])
     const { patienceMs = 0, timeoutMs = Number.POSITIVE_INFINITY, signal } = options
     const request = { type: 'ChangeMembership', change }
     const began = this.#port.elapsed()
@@ -264,6 +269,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
 
   /** The members of the cluster, according to its leader. */
   async members(options?: CallOptions): Promise<Outcome<Configuration>> {
+    warnOfMisspelling(options, ['signal', 'timeoutMs'])
     const response = await this.#callLeader({ type: 'Members' }, options)
     if (response.result?.type !== 'members') return this.#failureOf(response, options)
     this.nodes.learn(response.result.configuration)

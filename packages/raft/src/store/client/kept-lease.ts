@@ -6,6 +6,7 @@ import {
   type Signal,
   systemClock,
 } from '@lockstep/process'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import { type CallOptions, countdown } from '../../core/client/call-options.ts'
 import { orThrow, RaftError } from '../../core/client/raft-error.ts'
 import type { Grant, GrantOptions, TryStoreClient } from './try-client.ts'
@@ -43,6 +44,7 @@ export class KeptLease {
     ttlMs: Milliseconds,
     options: LeaseOptions,
   ): Promise<KeptLease> {
+    warnOfMisspelling(options, ['clock'])
     const { clock = systemClock } = options
     const left = countdown(options, clock)
     let sentAt = clock.elapsed()

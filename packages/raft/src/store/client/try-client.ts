@@ -1,5 +1,6 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import { InvalidOptionError, mistakeIn } from '@lockstep/process/async'
+import { warnOfMisspelling } from '@lockstep/process/internal'
 import { isText } from '@lockstep/process/validation'
 import {
   type CallOptions,
@@ -174,6 +175,7 @@ export class TryStoreClient {
   }
 
   grant(ttlMs: Milliseconds, options?: GrantOptions): Promise<StoreOutcome<Grant>> {
+    warnOfMisspelling(options, ['id'])
     const op = { type: 'grant', lease: options?.id ?? 0, ttlMs } as const
     return this.#execute(op, options, (granted) => ({ lease: granted.lease, ttlMs: granted.ttlMs }))
   }
@@ -190,6 +192,7 @@ export class TryStoreClient {
     lease: number,
     options?: { readonly keys?: boolean } & CallOptions,
   ): Promise<StoreOutcome<TimeToLive>> {
+    warnOfMisspelling(options, ['keys'])
     return this.operate({ type: 'time-to-live', lease, keys: options?.keys ?? false }, options)
   }
 
