@@ -12,6 +12,7 @@ import { internalsOf, testsOf } from './public-tests.ts'
 import { redirectToToday } from './redirect.ts'
 import { ReleaseTree } from './release-tree.ts'
 import { extractRelease, isInHistory, release } from './release.ts'
+import { sourceTests } from './source-tests.ts'
 import { type Verdict, verdictOf } from './verdict.ts'
 
 async function testIn(root: string): Promise<Verdict> {
@@ -33,7 +34,7 @@ async function testIn(root: string): Promise<Verdict> {
     releaseConfig(root, files),
   )
   const outcomes = vitest.state.getTestModules().map(outcomeOf)
-  const verdict = verdictOf(outcomes, expectedFailures, files)
+  const verdict = verdictOf(outcomes, [...sourceTests, ...expectedFailures], files)
   const problems = [
     ...verdict.problems,
     ...vitest.state.getUnhandledErrors().map(() => 'failed: an unhandled error, printed above'),
@@ -54,7 +55,9 @@ const folder = await realpath(await mkdtemp(join(tmpdir(), 'lockstep-last-releas
 try {
   const { passed, skipped, expected, problems } = await testIn(folder)
   for (const problem of problems) console.log(problem)
-  console.log(`\nExpected failures: ${expected} (test/last-release/expected-failures.ts)`)
+  console.log(
+    `\nExpected failures: ${expected} (test/last-release/expected-failures.ts and source-tests.ts)`,
+  )
   console.log(`${passed} passed, ${problems.length} failed, ${skipped} skipped`)
   process.exitCode = problems.length === 0 ? 0 : 1
 } finally {
