@@ -3,7 +3,7 @@
  * stay after a rollback, apart from their fence or marker, and unchecked for global locks.
  */
 import { TxError } from '../core/tx-error.ts'
-import { maskSql, quotes } from './masked-sql.ts'
+import { maskSql } from './masked-sql.ts'
 
 const ends = String.raw`commit|rollback(?!(?:\s+\w+)?\s+to\b)`
 const commitsImplicitly = [
@@ -13,7 +13,7 @@ const commitsImplicitly = [
   String.raw`(?:analyze|check)(?=(?:\s+\w+)?\s+tables?\b)`,
 ].join('|')
 
-const endings: Readonly<Record<keyof typeof quotes, RegExp>> = {
+const endings: Readonly<Record<'mysql' | 'sqlite', RegExp>> = {
   // MariaDB runs what a comment of the form `/*!` holds.
   mysql: new RegExp(String.raw`(?:^|;)\s*(?:/\*M?!\d*\s*)?(${ends}|${commitsImplicitly})\b`, 'i'),
   // The client runs only the first statement of a SQL string.
@@ -21,8 +21,8 @@ const endings: Readonly<Record<keyof typeof quotes, RegExp>> = {
 }
 
 /** @throws {TxError} `invalid-option` if the SQL has a statement that ends its transaction. */
-export function refuseEnding(sql: string, dialect: keyof typeof quotes): void {
-  const [, word] = endings[dialect].exec(maskSql(sql, quotes[dialect])) ?? []
+export function refuseEnding(sql: string, dialect: 'mysql' | 'sqlite'): void {
+  const [, word] = endings[dialect].exec(maskSql(sql, dialect)) ?? []
   if (word === undefined) return
   const text = `${word.toUpperCase()} would end the local transaction of this session. Return to commit, or throw to roll back. Change the schema outside of it`
   throw new TxError('invalid-option', text)

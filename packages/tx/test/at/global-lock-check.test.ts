@@ -3,7 +3,6 @@ import { lockingReadIn } from '../../src/at/autocommit/locking-read.ts'
 import { targetOf } from '../../src/at/autocommit/statement-reach.ts'
 import { withGlobalLockCheck } from '../../src/at/postgres/global-lock-check.ts'
 import { lockingSelectIn } from '../../src/at/postgres/locking-select.ts'
-import { quotes } from '../../src/local/masked-sql.ts'
 
 test.each([
   ['select * from a', undefined],
@@ -41,8 +40,8 @@ test('the checks of a statement read megabytes, which would take minutes in quad
   const rows = "(1, 'a gift for a friend'),".repeat(100_000)
   expect(await lockingSelectIn(`insert into note values ${rows} (2, '')`)).toBeUndefined()
   for (const tail of [rows, '/* '.repeat(500_000)]) {
-    expect(lockingReadIn(`insert into note values ${tail}`, [], quotes.sqlite)).toBeUndefined()
-    expect(targetOf(`insert into note values ${tail}`, quotes.sqlite)).toEqual({
+    expect(lockingReadIn(`insert into note values ${tail}`, [], 'sqlite')).toBeUndefined()
+    expect(targetOf(`insert into note values ${tail}`, 'sqlite')).toEqual({
       table: 'note',
     })
   }

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { joinedTargetsOf } from '../../src/at/autocommit/joined-targets.ts'
 import { caseless, type NameKey } from '../../src/at/autocommit/names.ts'
-import { quotes } from '../../src/local/masked-sql.ts'
 
 const tables = [
   {
@@ -13,7 +12,7 @@ const tables = [
 const changedBy = (sql: string, key: NameKey = caseless): string =>
   [
     ...new Set(
-      joinedTargetsOf(sql, quotes.mysql, { tables, names: { database: 'own', key } }).flatMap(
+      joinedTargetsOf(sql, 'mysql', { tables, names: { database: 'own', key } }).flatMap(
         ({ database, table }) => (database === undefined ? [] : `${database}.${table}`),
       ),
     ),

@@ -99,12 +99,12 @@ export class AutocommitStatements<Session> {
           'invalid-option',
           'a session with undo records takes a SQL string and values',
         )
-      const { quotes } = engine
-      const read = lockingReadIn(sql, values, quotes)
-      const masked = maskSql(sql, quotes)
+      const { dialect } = engine
+      const read = lockingReadIn(sql, values, dialect)
+      const masked = maskSql(sql, dialect)
       this.#checkState(masked)
       return await this.#duringMigrations(async (isFirst) => {
-        const reach = await reachOf({ sql, values }, read?.table, { catalog, quotes, warnOnce })
+        const reach = await reachOf({ sql, values }, read?.table, { catalog, dialect, warnOnce })
         const lock = read === undefined ? '' : lockOf(read, reach)
         // The version of the keys counts the DDL of a whole server, which may never pause.
         return await this.#commit(reach, isFirst && deleting.test(masked), async (session) => {

@@ -1,4 +1,5 @@
 /** Finds the tables that a statement may change, and refuses it unless triggers record all of them. */
+import type { SqlDialect } from '@lockstep/drivers'
 import { TxError } from '../../core/tx-error.ts'
 import type { SentStatement } from '../../local/undecided/undo-log.ts'
 import { outboxRefusal } from '../outbox-refusal.ts'
@@ -9,7 +10,7 @@ import { mentions, refuseOtherDatabases, type Target, targetOf } from './stateme
 
 interface Context {
   readonly catalog: Catalog
-  readonly quotes: RegExp
+  readonly dialect: SqlDialect
   readonly warnOnce: (text: string) => void
 }
 
@@ -93,18 +94,18 @@ function isRecorded(
 async function cachedReachOf(
   sql: string,
   locked: string | undefined,
-  { catalog, quotes, warnOnce }: Context,
+  { catalog, dialect, warnOnce }: Context,
 ): Promise<Reach> {
   const outline = await catalog.outline()
   const { names } = outline
   const namesOf = (all: readonly Target[]): string[] => all.map(({ table }) => names.key(table))
-  let joined = joinedTargetsOf(sql, quotes, { names, tables: [] })
+  let joined = joinedTargetsOf(sql, dialect, { names, tables: [] })
   // Only the columns tell which of several tables an unqualified assignment changes.
   if (new Set(joined.map(({ database, table }) => `${database}.${table}`)).size > 1) {
     const tables = await catalog.tables(namesOf(joined), names)
-    joined = joinedTargetsOf(sql, quotes, { names, tables })
+    joined = joinedTargetsOf(sql, dialect, { names, tables })
   }
-  const first = [targetOf(sql, quotes) ?? []].flat()
+  const first = [targetOf(sql, dialect) ?? []].flat()
   refuseOtherDatabases(sql, [...first, ...joined], outline, warnOnce)
   const targets = namesOf([...first, ...joined])
   if (targets.includes('lockstep_outbox')) throw outboxRefusal()

@@ -1,3 +1,4 @@
+import type { SqlDialect } from '@lockstep/drivers'
 import type { Statement } from '../../local/port.ts'
 import type { Names } from './names.ts'
 
@@ -106,8 +107,7 @@ export interface Engine {
   readonly lostState: RegExp
   /** Finds a use of state that only the same connection has in a later statement. */
   readonly keptState?: RegExp
-  /** Finds strings, quoted names and comments. The first group has the comments. */
-  readonly quotes: RegExp
+  readonly dialect: SqlDialect
   /** An expression for the branch that runs the statement. It is null for all other clients. */
   readonly branch: string
   /** An expression for the maximum size in bytes of one image. The statement that restores a row holds a whole one. */

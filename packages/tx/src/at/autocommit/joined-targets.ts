@@ -1,4 +1,5 @@
 /** Finds the tables that a multi-table UPDATE or DELETE changes. A table that it only reads may be anywhere. */
+import type { SqlDialect } from '@lockstep/drivers'
 import { withoutBrackets } from '../../local/masked-sql.ts'
 import type { Table } from './engine.ts'
 import type { Names } from './names.ts'
@@ -31,13 +32,13 @@ const forms = [
 /** The tables that the statement may change. */
 export function joinedTargetsOf(
   sql: string,
-  quotes: RegExp,
+  dialect: SqlDialect,
   {
     tables: own,
     names: { database, key },
   }: { readonly tables: readonly Table[]; readonly names: Names },
 ): readonly Target[] {
-  const masked = maskChange(sql, quotes)
+  const masked = maskChange(sql, dialect)
   const outer = withoutBrackets(masked)
   const spans = forms.map((form) => form.exec(outer)?.indices?.groups).find(Boolean)
   if (spans === undefined) return []

@@ -4,6 +4,7 @@
  * This is not a parser. Strings, comments and brackets are blanked out, and patterns read the rest. Every
  * statement that the patterns do not understand is refused.
  */
+import type { SqlDialect } from '@lockstep/drivers'
 import { TxError } from '../../core/tx-error.ts'
 import { maskSql, withoutBrackets } from '../../local/masked-sql.ts'
 import { name as anyName, unquoted } from './statement-reach.ts'
@@ -37,9 +38,9 @@ const oneTable = new RegExp(
 export function lockingReadIn(
   sql: string,
   values: unknown,
-  quotes: RegExp,
+  dialect: SqlDialect,
 ): LockingRead | undefined {
-  const masked = maskSql(sql, quotes)
+  const masked = maskSql(sql, dialect)
   // Any comment that survives masking is an executable comment, which MariaDB would run.
   if (!undoable.test(masked) || masked.includes('/*')) {
     const text =

@@ -1,4 +1,5 @@
 /** Detects statements that may change tables which no trigger covers. */
+import type { SqlDialect } from '@lockstep/drivers'
 import { TxError } from '../../core/tx-error.ts'
 import { maskSql, withoutBrackets } from '../../local/masked-sql.ts'
 import type { Outline, Paths, Routine } from './engine.ts'
@@ -20,16 +21,16 @@ const target = new RegExp(
 const withClause = /^\s*with\b.*?\)(?=\s*(?:select|insert|replace|update|delete)\b)/is
 
 /** Masks a statement, and blanks out its leading `WITH` clause. MySQL and SQLite allow one before a change. */
-export function maskChange(sql: string, quotes: RegExp): string {
-  const masked = maskSql(sql, quotes)
+export function maskChange(sql: string, dialect: SqlDialect): string {
+  const masked = maskSql(sql, dialect)
   if (!/^\s*with\b/i.test(masked)) return masked
   const [{ length } = ''] = withClause.exec(withoutBrackets(masked)) ?? []
   return ' '.repeat(length) + masked.slice(length)
 }
 
 /** `undefined` for a statement that begins otherwise, such as a `select`. */
-export function targetOf(sql: string, quotes: RegExp): Target | undefined {
-  const [, ...spans] = target.exec(maskChange(sql, quotes))?.indices ?? []
+export function targetOf(sql: string, dialect: SqlDialect): Target | undefined {
+  const [, ...spans] = target.exec(maskChange(sql, dialect))?.indices ?? []
   const [first, second] = Array.from(spans, (offset) => offset && unquoted(sql.slice(...offset)))
   if (first === undefined) return undefined
   return second === undefined

@@ -1,6 +1,5 @@
 import type { SqlDriver } from '@lockstep/drivers'
 import { hexLiteral } from '@lockstep/drivers/internal'
-import { quotes } from '../../local/masked-sql.ts'
 import { writeRecordingBody } from '../../local/mysql/global-locks.ts'
 import { leaveTraces } from '../../local/mysql/rollback-traces.ts'
 import type { Statement } from '../../local/port.ts'
@@ -42,7 +41,7 @@ export function mysqlEngine(driver: SqlDriver): Engine {
 async function outline(run: Statement): Promise<Outline> {
   const keysVersion = await keysVersionOf(run)
   const names = await namesOf(run)
-  const found = await readDefinitions(run, quotes.mysql, names)
+  const found = await readDefinitions(run, names)
   const all = found.definitions.length === 0 ? [] : await tableNames(run)
   return { ...found, names, keysVersion, tableNames: all }
 }
@@ -70,7 +69,7 @@ const statements: Omit<Engine, 'check' | 'tables' | 'columns' | 'foreignKeysTo'>
   insertId: 'concat(last_insert_id())',
   lostState: /\b(?:row_count|found_rows)(?=\s*\()|@@(?:\w+\.)?(?:warning|error)_count\b/i,
   keptState: /(?<!@)@(?!@)|\b(?:get_lock|nextval|next\s+value)\b/i,
-  quotes: quotes.mysql,
+  dialect: 'mysql',
   branch,
   remedyFor,
   imageBytesMax: '@@max_allowed_packet * 15 div 16',

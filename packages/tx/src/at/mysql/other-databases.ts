@@ -36,17 +36,16 @@ const qualifier = new RegExp(
   'dgiu',
 )
 
-/** The database's own views and routines, and the paths to others. `quotes` finds strings, quoted names and comments. */
+/** The database's own views and routines, and the paths to others. */
 export async function readDefinitions(
   run: Statement,
-  quotes: RegExp,
   { database, key }: Names,
 ): Promise<Pick<Outline, 'definitions' | 'crossDatabasePaths'>> {
   const all = await read(run, definitions, key)
   if (all.length === 0) return { definitions: [] }
   const known = new Set((await run(databases)).map((row) => key(String(row['name']))))
   const namesAnother = (text: string): boolean =>
-    [...maskSql(text, quotes).matchAll(qualifier)].some(({ 1: keyword, indices = [] }) => {
+    [...maskSql(text, 'mysql').matchAll(qualifier)].some(({ 1: keyword, indices = [] }) => {
       const named = key(unquoted(text.slice(...(indices[2] ?? [0, 0]))))
       return named !== database && (keyword !== undefined || known.has(named))
     })
@@ -59,12 +58,12 @@ export async function readDefinitions(
     const routines = withDependents(all, ({ text, kind, database: schema }) => {
       if (kind === 'view') return false
       if (text === undefined) return suspectsHidden && kind === 'routine'
-      if (dynamic.test(maskSql(text, quotes))) return true
+      if (dynamic.test(maskSql(text, 'mysql'))) return true
       const reaches = (): boolean =>
         schema !== database ||
         namesAnother(text) ||
         views.some((view) => mentions(text, schema, view))
-      return mayWrite({ kind, text }, quotes) && reaches()
+      return mayWrite({ kind, text }) && reaches()
     })
     // The server opens every view to list it. Those of other databases matter only as callers of such a routine.
     const outer = routines.length === 0 ? [] : await (callers ??= read(run, otherViews, key))
@@ -78,14 +77,14 @@ export async function readDefinitions(
   return {
     definitions: all
       .filter((one) => one.database === database)
-      .map((one) => ({ name: one.name, text: one.text, writes: mayWrite(one, quotes) })),
+      .map((one) => ({ name: one.name, text: one.text, writes: mayWrite(one) })),
     crossDatabasePaths: { visible, possible: hasHidden ? await pathsOf(true) : visible },
   }
 }
 
-function mayWrite({ kind, text }: Pick<Definition, 'kind' | 'text'>, quotes: RegExp): boolean {
+function mayWrite({ kind, text }: Pick<Definition, 'kind' | 'text'>): boolean {
   if (text === undefined || kind === 'view') return kind === 'routine'
-  return writing.test(maskSql(text, quotes).replaceAll(/\bfor\s+update\b/gi, ''))
+  return writing.test(maskSql(text, 'mysql').replaceAll(/\bfor\s+update\b/gi, ''))
 }
 
 async function read(run: Statement, sql: string, key: NameKey): Promise<readonly Definition[]> {

@@ -1,5 +1,4 @@
 import { asciiLowercase } from '../../local/ascii-lowercase.ts'
-import { quotes } from '../../local/masked-sql.ts'
 import type { Statement } from '../../local/port.ts'
 import { guardedTable, lockCheckingBody } from '../../local/sqlite/global-locks.ts'
 import { TxError } from '../../core/tx-error.ts'
@@ -57,7 +56,7 @@ const statements: Omit<Engine, 'foreignKeysTo'> = {
   )`,
   insertId: 'cast(last_insert_rowid() as text)',
   lostState: /\b(?:total_)?changes(?=\s*\(\s*\))/i,
-  quotes: quotes.sqlite,
+  dialect: 'sqlite',
   branch,
   imageBytesMax: String(2 ** 25),
   check: () => Promise.resolve(),

@@ -5,7 +5,7 @@
 import { type SqlConnection, sqlFailureOf } from '@lockstep/drivers'
 import { TxError } from '../../core/tx-error.ts'
 import { withQueryTimeout } from '../query-timeout.ts'
-import { maskSql, quotes } from '../masked-sql.ts'
+import { maskSql } from '../masked-sql.ts'
 import { refuseEnding } from '../ending-statements.ts'
 
 /** The flag `SERVER_STATUS_IN_TRANS` of MySQL's protocol. */
@@ -34,7 +34,7 @@ export class EarlyEndCheck {
   /** @throws {TxError} `invalid-option` if the statement itself would end the transaction. */
   async beforeStatement(sql: string): Promise<void> {
     refuseEnding(sql, 'mysql')
-    const masked = maskSql(sql, quotes.mysql)
+    const masked = maskSql(sql, 'mysql')
     const mayEnd = runsOthers.test(masked) || hasDdl.test(masked)
     if (!this.#hasSavepoint && (mayEnd || setsSavepoint.test(masked))) {
       await this.#connection.query(`savepoint ${savepoint}`)

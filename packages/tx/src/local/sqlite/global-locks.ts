@@ -5,7 +5,7 @@
 import type { SqlConnection } from '@lockstep/drivers'
 import { messageOf } from '@lockstep/process/async'
 import { TxError } from '../../core/tx-error.ts'
-import { maskSql, quotes } from '../masked-sql.ts'
+import { maskSql } from '../masked-sql.ts'
 
 /** Its row never commits. So the triggers can tell such a transaction from other clients. */
 export const guardedTable = 'lockstep_guarded'
@@ -60,7 +60,7 @@ export async function withGuards<Result>(
     String(row['sql']),
   )
   const mayReplace = [sql, ...definitions].some((one) =>
-    replacing.test(maskSql(one, quotes.sqlite)),
+    replacing.test(maskSql(one, 'sqlite')),
   )
   if (!mayReplace) return await run()
   const [setting] = (await connection.query('select * from pragma_recursive_triggers')).rows
