@@ -1,5 +1,6 @@
 /** Lets a role without the privilege to create anything find out that there is nothing to create. */
 import { messageOf } from '@lockstep/process/async'
+import { maskSpans, sqlNameCharacter } from '@lockstep/process/internal'
 import { DriverError } from '../driver-error.ts'
 import { isPermissionDenied, sqlFailureOf } from './failures.ts'
 import type { SqlDialect, SqlRunner } from './port.ts'
@@ -12,9 +13,9 @@ interface Lookup {
   readonly values?: readonly string[]
 }
 
-const name = '((?:[\\w$.]|"[^"]*"|`[^`]*`)+)'
+const name = `((?:${sqlNameCharacter}|[."])+)`
 const creating = (form: string): RegExp =>
-  new RegExp(`^create\\s+${form.replaceAll(' ', '\\s+')}`, 'i')
+  new RegExp(`^create\\s+${form.replaceAll(' ', '\\s+')}`, 'di')
 const relation = creating(`(table|sequence) if not exists ${name}`)
 const schema = creating(`schema if not exists ${name}`)
 const index = creating(`(?:unique )?index if not exists ${name} on ${name}`)
@@ -59,9 +60,16 @@ function statementsIn(sql: string, dialect: SqlDialect): readonly string[] {
   )
 }
 
+/** Matches a pattern against the masked statement, and returns the original text of its groups. */
+function capture(pattern: RegExp, statement: string, dialect: SqlDialect): readonly string[] {
+  const masked = maskSpans(statement, dialect, { comment: ' ', quoted: '"' })
+  const [, ...groups] = pattern.exec(masked)?.indices ?? []
+  return groups.map((offsets) => statement.slice(...(offsets ?? [0, 0])))
+}
+
 /** `undefined` for a statement that does more than create a missing object. */
 function lookupOf(statement: string, dialect: SqlDialect): Lookup | undefined {
-  const [, kind, table] = relation.exec(statement) ?? []
+  const [kind, table] = capture(relation, statement, dialect)
   if (table === undefined) return dialect === 'postgres' ? postgresLookupOf(statement) : undefined
   const object = `the ${kind?.toLowerCase()} ${table}`
   return dialect === 'postgres'
@@ -70,12 +78,12 @@ function lookupOf(statement: string, dialect: SqlDialect): Lookup | undefined {
 }
 
 function postgresLookupOf(statement: string): Lookup | undefined {
-  const [, namespace] = schema.exec(statement) ?? []
+  const [namespace] = capture(schema, statement, 'postgres')
   if (namespace !== undefined) {
     const sql = 'select 1 where to_regnamespace($1) is not null'
     return { object: `the schema ${namespace}`, sql, values: [namespace] }
   }
-  const [, key, table] = index.exec(statement) ?? []
+  const [key, table] = capture(index, statement, 'postgres')
   if (key !== undefined && table !== undefined) {
     const sql = `select 1 from pg_index join pg_class on oid = indexrelid
       where indrelid = to_regclass($2) and relname = (parse_ident($1))[1]`

@@ -1,3 +1,5 @@
+import { codeOf } from './sql-code.ts'
+
 interface PgliteResult {
   readonly rows: readonly unknown[]
   readonly affectedRows?: number
@@ -25,7 +27,7 @@ export function pgliteClient(pglite: PgliteClient): {
       const results =
         values === undefined ? await pglite.exec(sql) : [await pglite.query(sql, values)]
       // Older versions do not report the server's command tag, so the first word stands in for it.
-      const [word = ''] = sql.trim().split(/\s/, 1)
+      const [word = ''] = /\w+/.exec(codeOf(sql, 'postgres')) ?? []
       const tagged = (result?: PgliteResult): Tagged => ({
         rows: [],
         command: word.toUpperCase(),

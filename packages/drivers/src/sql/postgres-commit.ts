@@ -1,6 +1,8 @@
 /** Commits one statement durably in PostgreSQL, and leaves no state in the session. */
+import { sqlNameCharacter } from '@lockstep/process/internal'
 import type { Autocommitted } from './adapter.ts'
 import type { SqlResult, TextRow } from './port.ts'
+import { codeOf } from './sql-code.ts'
 
 /** A string constant that means the same whatever `standard_conforming_strings` is. */
 export function postgresLiteral(text: string): string {
@@ -15,15 +17,14 @@ export function postgresLiteral(text: string): string {
 const opening = `select (now() = statement_timestamp())::text as alone,
   case when current_setting('synchronous_commit') = 'off' then set_config('synchronous_commit', 'on', true) end`
 
-/** Matches a placeholder, or a token that may contain a false one: a string, quoted name, comment or word. */
-const tokens =
-  /e'(?:[^'\\]|\\[^]|'')*'|'[^']*'|"[^"]*"|--.*|\/\*[^]*?\*\/|(\$(?:[a-z_]\w*)?\$)[^]*?\1|[a-z_][\w$]*|\$(\d+)/gi
+const placeholder = new RegExp(String.raw`(?<!${sqlNameCharacter})\$(\d+)`, 'g')
 
 /** Inlines the parameters as literals. */
 export function withLiterals(sql: string, values: readonly string[]): string {
   if (values.length === 0) return sql
-  return sql.replaceAll(tokens, (token, _, position: string | undefined) => {
-    const value = position === undefined ? undefined : values[Number(position) - 1]
+  const code = codeOf(sql, 'postgres')
+  return sql.replaceAll(placeholder, (token, position: string, at: number) => {
+    const value = code[at] === '$' ? values[Number(position) - 1] : undefined
     return value === undefined ? token : postgresLiteral(value)
   })
 }

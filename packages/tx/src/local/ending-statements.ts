@@ -2,8 +2,8 @@
  * MariaDB and SQLite let the work end a local transaction, and then commit each further statement alone. Its changes would
  * stay after a rollback, apart from their fence or marker, and unchecked for global locks.
  */
+import { codeOf } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
-import { maskSql } from './masked-sql.ts'
 
 const ends = String.raw`commit|rollback(?!(?:\s+\w+)?\s+to\b)`
 const commitsImplicitly = [
@@ -14,15 +14,14 @@ const commitsImplicitly = [
 ].join('|')
 
 const endings: Readonly<Record<'mysql' | 'sqlite', RegExp>> = {
-  // MariaDB runs what a comment of the form `/*!` holds.
-  mysql: new RegExp(String.raw`(?:^|;)\s*(?:/\*M?!\d*\s*)?(${ends}|${commitsImplicitly})\b`, 'i'),
+  mysql: new RegExp(String.raw`(?:^|;)\s*(${ends}|${commitsImplicitly})\b`, 'i'),
   // The client runs only the first statement of a SQL string.
   sqlite: new RegExp(String.raw`^[\s;]*(${ends}|end)\b`, 'i'),
 }
 
 /** @throws {TxError} `invalid-option` if the SQL has a statement that ends its transaction. */
 export function refuseEnding(sql: string, dialect: 'mysql' | 'sqlite'): void {
-  const [, word] = endings[dialect].exec(maskSql(sql, dialect)) ?? []
+  const [, word] = endings[dialect].exec(codeOf(sql, dialect)) ?? []
   if (word === undefined) return
   const text = `${word.toUpperCase()} would end the local transaction of this session. Return to commit, or throw to roll back. Change the schema outside of it`
   throw new TxError('invalid-option', text)

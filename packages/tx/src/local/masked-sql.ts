@@ -1,18 +1,13 @@
-/** Masks the strings and comments in MariaDB or SQLite statements, so that patterns cannot match inside them. */
+/** Masks the strings and comments in a statement, so that patterns cannot match inside them. */
 import type { SqlDialect } from '@lockstep/drivers'
+import { maskSpans } from '@lockstep/process/internal'
 
-/** Finds strings, quoted names and comments. The first group has the comments. */
-const quotes: Readonly<Record<'mysql' | 'sqlite', RegExp>> = {
-  mysql:
-    /((?:#|--(?=\s))[^\n]*|\/\*(?!M?!)[\s\S]*?(?:\*\/|$))|'[^'\\]*(?:\\[\s\S][^'\\]*)*'|"[^"\\]*(?:\\[\s\S][^"\\]*)*"|`[^`]*`/g,
-  sqlite: /(--[^\n]*|\/\*[\s\S]*?(?:\*\/|$))|'[^']*'|"[^"]*"|`[^`]*`|\[[^\]]*\]/g,
-}
-
-/** The statement with `"` for each character of a string or a quoted name, and with spaces for comments. */
+/**
+ * The statement with `"` for each character of a string or a quoted name, and with spaces for comments. An executable
+ * comment stays, with its markers.
+ */
 export function maskSql(sql: string, dialect: SqlDialect): string {
-  return sql.replace(dialect === 'mysql' ? quotes.mysql : quotes.sqlite, (found, comment) =>
-    (comment === undefined ? '"' : ' ').repeat(found.length),
-  )
+  return maskSpans(sql, dialect, { comment: ' ', quoted: '"' })
 }
 
 /** Blanks out everything in parentheses. */

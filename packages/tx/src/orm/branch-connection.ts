@@ -1,3 +1,4 @@
+import type { SqlDialect } from '@lockstep/drivers'
 import { sqlOf } from '@lockstep/drivers/internal'
 import type { CurrentTransaction } from '../core/current.ts'
 import { transactionOver, TxError } from '../core/tx-error.ts'
@@ -21,6 +22,7 @@ type Session = Partial<Record<Method, (...statement: readonly unknown[]) => Prom
 export class BranchConnection {
   readonly #transaction: CurrentTransaction
   readonly #resource: string
+  readonly #dialect: SqlDialect
   /** Creates the client's result for a statement without rows. */
   readonly #emptyResult: () => unknown
   readonly #onJoined: (transaction: CurrentTransaction) => void
@@ -30,11 +32,13 @@ export class BranchConnection {
   constructor(
     transaction: CurrentTransaction,
     resource: string,
+    dialect: SqlDialect,
     emptyResult: () => unknown,
     onJoined: (transaction: CurrentTransaction) => void,
   ) {
     this.#transaction = transaction
     this.#resource = resource
+    this.#dialect = dialect
     this.#emptyResult = emptyResult
     this.#onJoined = onJoined
   }
@@ -45,7 +49,7 @@ export class BranchConnection {
 
   /** After the end of the transaction, this rejects. It never falls back to a connection of the pool. */
   async run(method: Method, statement: readonly unknown[]): Promise<unknown> {
-    const control = controlIn(sqlOf(statement))
+    const control = controlIn(sqlOf(statement), this.#dialect)
     if (control !== undefined) {
       this.#control(control)
       return this.#emptyResult()

@@ -50,7 +50,13 @@ export class BranchResolver {
     const transaction = currentTransaction()
     return (
       transaction &&
-      new BranchConnection(transaction, this.#resource, this.#emptyResult, this.#warnIfOtherPool)
+      new BranchConnection(
+        transaction,
+        this.#resource,
+        this.#driver.dialect,
+        this.#emptyResult,
+        this.#warnIfOtherPool,
+      )
     )
   }
 

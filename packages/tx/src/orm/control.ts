@@ -1,3 +1,6 @@
+import type { SqlDialect } from '@lockstep/drivers'
+import { maskSpans } from '@lockstep/process/internal'
+
 /** The kinds of transaction control statements that an ORM sends. */
 export type Control =
   | 'begin'
@@ -12,8 +15,7 @@ export type Control =
   /** Sets the mode of all later transactions. */
   | 'set-default-mode'
 
-const mayBeControl = /^\s*(?:\/\*|--|begin|start|commit|end|rollback|abort|savepoint|release|set)/i
-const comments = /\/\*[\s\S]*?(?:\*\/|$)|--[^\n]*/g
+const mayBeControl = /^\s*(?:begin|start|commit|end|rollback|abort|savepoint|release|set)/i
 /** No such statement is longer, even with the comments of a tracer. */
 const lengthMax = 4_000
 
@@ -32,8 +34,10 @@ const patterns: readonly (readonly [Control, string])[] = [
 const controls = patterns.map(([kind, text]) => [kind, new RegExp(`^(?:${text})$`, 'i')] as const)
 
 /** `undefined` for every other statement. A session refuses anything else that would end its transaction. */
-export function controlIn(sql: string): Control | undefined {
-  if (sql.length > lengthMax || !mayBeControl.test(sql)) return undefined
-  const bare = sql.replace(comments, ' ').replace(/\s+/g, ' ').trim().replace(/ ?;$/, '')
+export function controlIn(sql: string, dialect: SqlDialect): Control | undefined {
+  if (sql.length > lengthMax) return undefined
+  const masked = maskSpans(sql, dialect, { comment: ' ', quoted: '"', marker: ' ' })
+  if (!mayBeControl.test(masked)) return undefined
+  const bare = masked.replace(/\s+/g, ' ').trim().replace(/ ?;$/, '')
   return controls.find(([, pattern]) => pattern.test(bare))?.[0]
 }

@@ -61,7 +61,7 @@ export class RoutedClient {
   }
 
   async #runOutside(method: Method, statement: readonly unknown[]): Promise<unknown> {
-    const control = controlIn(sqlOf(statement))
+    const control = controlIn(sqlOf(statement), this.#driver.dialect)
     if (control === 'set-default-mode') throw sessionSettingError()
     const hadOnlyMode = this.#awaitsBegin
     this.#awaitsBegin = control === 'set-mode' && (this.#local === undefined || hadOnlyMode)

@@ -24,7 +24,7 @@ test.each([
   [`begin${' '.repeat(3_995)}`, 'begin'],
   [`begin${' '.repeat(3_996)}`, undefined],
   ['commit; select 1', undefined],
-])('the control statement %#', (sql, control) => expect(controlIn(sql)).toBe(control))
+])('the control statement %#', (sql, control) => expect(controlIn(sql, 'postgres')).toBe(control))
 
 describe('a transaction of an ORM in a global one', () => {
   test.each([

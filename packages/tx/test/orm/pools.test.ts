@@ -25,7 +25,7 @@ test.each([
   ["select 'commit'", undefined],
   ['set constraints all deferred', undefined],
 ])('%s is %s', (sql, control) => {
-  expect(controlIn(sql)).toBe(control)
+  expect(controlIn(sql, 'postgres')).toBe(control)
 })
 
 /** A pool that notes where each statement has run. */

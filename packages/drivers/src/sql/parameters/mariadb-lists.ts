@@ -1,3 +1,4 @@
+import { maskSpans } from '@lockstep/process/internal'
 import type { SqlValue } from '../port.ts'
 import type { Syntax, Token } from './mysql-syntax.ts'
 import { isNumeral } from './numerals.ts'
@@ -15,8 +16,8 @@ function isLong(value: SqlValue | undefined): boolean {
   return typeof text === 'string' && text.length > 15 && isNumeral(text)
 }
 
-const name = '(?:[\\p{L}\\p{N}_$]+|`[^`]+`)'
-/** A column that is the whole left operand. */
+const name = '(?:[\\p{L}\\p{N}_$]+|"+)'
+/** A column that is the whole left operand, in masked SQL. */
 const columnAtEnd = new RegExp(
   `(?<=(?:\\b(?:where|and|or|on|having|when|not|select)\\s|[(,])\\s*)(?!not\\s)(${name}(?:\\.${name})*)\\s+(not\\s+)?$`,
   'iu',
@@ -36,16 +37,20 @@ export function singleComparisons(
     placeholders.filter((_, at) => isLong(values[at])).map(({ index }) => index),
   )
   if (longOnes.size === 0) return []
+  const masked = maskSpans(sql, 'mysql', { comment: ' ', quoted: '"' })
   return tokens.flatMap(({ text, at }, index) => {
     const operands = text === 'in' || text === 'between' ? operandsAfter(tokens, index) : []
     if (!operands.some((one) => longOnes.has(one))) return []
-    const [whole, column, not] =
-      columnAtEnd.exec(sql.slice(Math.max(0, at - lookBehindMax), at)) ?? []
+    const [whole, maskedColumn = '', not] =
+      columnAtEnd.exec(masked.slice(Math.max(0, at - lookBehindMax), at)) ?? []
     if (whole === undefined) return []
+    const column = sql.slice(at - whole.length, at - whole.length + maskedColumn.length)
     const offsets = operands.map((one) => (tokens[one] as Token).at)
     const [first, next] = text === 'in' ? ['=', `or ${column} =`] : ['>=', `and ${column} <=`]
     const opening = `${not === undefined ? '' : 'not '}(${column} ${first} `
     const end = (offsets.at(-1) as number) + 1
+    // Strings and the markers of executable comments are not among the tokens, and the edits would drop them.
+    if (/["*]/.test(masked.slice(at, end))) return []
     return [
       ...offsets.map((offset, position) => ({
         start: position === 0 ? at - whole.length : (offsets[position - 1] as number) + 1,

@@ -7,6 +7,7 @@
 import { warnOnce } from '@lockstep/process/internal'
 import type { MysqlReply } from '../mysql-formats.ts'
 import type { SqlValue } from '../port.ts'
+import { codeOf } from '../sql-code.ts'
 import type { Placeholder, Syntax } from './mysql-syntax.ts'
 
 type Query = (sql: string) => Promise<MysqlReply>
@@ -54,7 +55,9 @@ export class BitColumns {
 
   /** Forgets all columns if the statement may change them. */
   note(sql: string): void {
-    if (/^\s*(?:alter|create|drop|rename|use)\b/i.test(sql)) this.#fieldsBySelect.clear()
+    if (this.#fieldsBySelect.size === 0) return
+    if (/^\s*(?:alter|create|drop|rename|use)\b/i.test(codeOf(sql, 'mysql')))
+      this.#fieldsBySelect.clear()
   }
 
   async #describe(select: string, query: Query): Promise<readonly Field[]> {
@@ -75,8 +78,10 @@ export class BitColumns {
 
 /** A select would change these counts, and the server may read a subquery's rows while it plans. */
 function canDescribe({ sql, tokens }: Syntax, tables: string): boolean {
-  const readsCounts = /\b(?:row_count|found_rows)\s*\(/i.test(sql)
-  return !readsCounts && tokens[0]?.text !== 'with' && !/\?|\bselect\b/i.test(tables)
+  const readsCounts = /\b(?:row_count|found_rows)\s*\(/i.test(codeOf(sql, 'mysql'))
+  return (
+    !readsCounts && tokens[0]?.text !== 'with' && !/\?|\bselect\b/i.test(codeOf(tables, 'mysql'))
+  )
 }
 
 /** The SQL of the tables that a statement writes to, and of an insert's columns. */

@@ -6,7 +6,7 @@
  * In MySQL 8, reading the catalog takes the transaction's snapshot, which a write or a locking read must not do. That
  * server infers the type itself, although with 30 decimal places, so only its plain selects read the catalog.
  */
-import { warn } from '@lockstep/process/internal'
+import { maskSpans, sqlNameCharacter, warn } from '@lockstep/process/internal'
 import type { SqlValue, TextRow } from '../port.ts'
 import { codeOf } from '../sql-code.ts'
 import type { Syntax } from './mysql-syntax.ts'
@@ -17,6 +17,7 @@ export type Select = (sql: string, values: readonly string[]) => Promise<readonl
 
 const numericType = /^(?:(?:tiny|small|medium|big)?int|decimal|float|double)$/i
 const plainNumeral = /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/
+const maskedName = new RegExp(`"+|${sqlNameCharacter}+`, 'g')
 let hasWarned = false
 
 /** The calls of `GREATEST` and `LEAST` that get a numeral as a string, and whose other arguments are numbers. */
@@ -38,7 +39,8 @@ export async function numericCallsIn(
     if (strings.length === 0 || !strings.every(isNumeral)) continue
     const columns = namesIn(call.replaceAll(/\b(?:coalesce|ifnull|greatest|least)\s*\(/gi, '('))
     if (columns.length === 0) {
-      if (!call.includes("'") && strings.every((one) => plainNumeral.test(one))) numeric.add(call)
+      const hasText = maskSpans(call, 'mysql', { comment: ' ' }).includes("'")
+      if (!hasText && strings.every((one) => plainNumeral.test(one))) numeric.add(call)
     } else if (isPlainSelect(sql) || !(await infersTypes())) {
       const answer = await areNumeric(columns, namesIn(sql), select)
       if (answer === undefined) warnOfUnknownType(call)
@@ -76,9 +78,14 @@ function isPlainSelect(sql: string): boolean {
 
 /** Every word that may be the name of a database, a table or a column. */
 function namesIn(sql: string): readonly string[] {
-  const found = sql.matchAll(/'[^']*'|`([^`]+)`|[\w$\P{ASCII}]+/gu)
-  const names = Array.from(found, ([word, quoted]) => quoted ?? word)
-  return [...new Set(names)].filter((name) => !/^'|^\d+$/.test(name))
+  const masked = maskSpans(sql, 'mysql', { comment: ' ', quoted: '"', marker: ' ' })
+  const names = Array.from(masked.matchAll(maskedName)).flatMap(({ 0: word, index }) => {
+    if (!word.startsWith('"')) return word
+    const quote = sql.charAt(index)
+    const inside = sql.slice(index + 1, index + word.length - 1)
+    return quote === "'" ? [] : inside.replaceAll(quote + quote, quote)
+  })
+  return [...new Set(names)].filter((name) => !/^\d*$/.test(name))
 }
 
 async function typesOf(

@@ -91,7 +91,7 @@ const cache = new Map<string, Syntax>()
 export function syntaxOf(sql: string): Syntax {
   const known = cache.get(sql)
   if (known !== undefined) return known
-  const found = codeOf(sql, 'mysql').matchAll(/[\w$.@\P{ASCII}]+|\S/gu)
+  const found = codeOf(sql, 'mysql').matchAll(/[\w$.@\x80-\uffff]+|\S/g)
   const tokens = Array.from(found, (one) => ({ text: one[0].toLowerCase(), at: one.index }))
   const texts = tokens.map(({ text }) => text)
   const ofColumn = texts.includes('union') ? 'united' : 'returned'

@@ -1,3 +1,5 @@
+import { SqlLexer, sqlNameCharacter as letter } from '@lockstep/process/internal'
+
 /** A token of MySQL's SQL. */
 export interface Token {
   /** An `opaque` token makes the meaning uncertain: an executable comment, an open quote, or the rest of a huge statement. */
@@ -13,13 +15,11 @@ export type Tokens = readonly Token[]
 
 /** Enough for the 65,535 parameters that a prepared statement can have. */
 const tokensMax = 300_000
-const letter = String.raw`[\w$\u0080-\uffff]`
+/** Splits the code between the lexer's spans. A `prefix` belongs to the string after it. */
 const pattern = new RegExp(
   [
-    String.raw`(?<space>[ \t-\r]+|(?:#|--(?![!-~\u0080-\uffff]))[^\n]*)`,
-    String.raw`(?<opaque>/\*M?!\d*)`,
-    String.raw`(?<comment>/\*)`,
-    String.raw`(?<quote>(?:[xbn]|_(?:binary|utf8|utf8mb[34]|latin1) ?x?)?'|["\x60])`,
+    String.raw`(?<space>[ \t-\r]+)`,
+    "(?<prefix>(?:[xbn]|_(?:binary|utf8|utf8mb[34]|latin1) ?x?)(?='))",
     String.raw`(?<literal>\d+(?:\.\d*)?e[+-]?\d+|\d+\.\d*|(?:0x[\da-f]+|0b[01]+|\d+|(?<![\w\x60])\.\d+)(?!${letter}))`,
     `(?<variable>@@?${letter}*)`,
     `(?<word>${letter}+)`,
@@ -28,47 +28,42 @@ const pattern = new RegExp(
   ].join('|'),
   'iy',
 )
-const simpleTypes = ['space', 'word', 'literal', 'parameter', 'variable', 'opaque'] as const
-
-/** A regular expression would overflow its stack on a long string with many escapes. */
-function endOfQuoted(sql: string, start: number, hasEscapes: boolean): number | undefined {
-  const quote = sql[start - 1]
-  for (let at = start; at < sql.length; at++) {
-    if (sql[at] === '\\' && hasEscapes) at++
-    else if (sql[at] === quote && sql[++at] !== quote) return at
-  }
-  return undefined
-}
+const simpleTypes = ['space', 'word', 'literal', 'parameter', 'variable'] as const
 
 function scan(
   sql: string,
   start: number,
-  hasEscapes: boolean,
+  lexer: SqlLexer,
 ): [type: Token['type'] | 'space', end: number] {
+  const span = lexer.spanAt(start)
+  if (span !== undefined) {
+    if (span.type === 'marker' || !span.isClosed) return ['opaque', span.end]
+    if (span.type === 'comment') return ['space', span.end]
+    return [sql[start] === '`' ? 'quoted-name' : 'literal', span.end]
+  }
   pattern.lastIndex = start
   const groups = pattern.exec(sql)?.groups ?? {}
   const next = pattern.lastIndex
-  if (groups['comment'] !== undefined) {
-    const end = sql.indexOf('*/', next)
-    return end < 0 ? ['opaque', sql.length] : ['space', end + 2]
-  }
-  if (groups['quote'] !== undefined) {
-    const isName = groups['quote'] === '`'
-    const end = endOfQuoted(sql, next, hasEscapes && !isName)
-    return end === undefined ? ['opaque', sql.length] : [isName ? 'quoted-name' : 'literal', end]
-  }
+  if (groups['prefix'] !== undefined) return scan(sql, next, lexer)
   return [simpleTypes.find((type) => groups[type] !== undefined) ?? 'symbol', next]
+}
+
+function symbol(text: string, isAfterSpace: boolean): Token {
+  return { type: 'symbol', text, word: text, isAfterSpace }
 }
 
 /** Splits SQL into tokens, without its comments. `hasEscapes` is false under `NO_BACKSLASH_ESCAPES`. */
 export function tokenize(sql: string, hasEscapes: boolean): Tokens {
+  const lexer = new SqlLexer(sql, { dialect: 'mysql', escapesIn: hasEscapes ? `'"` : '' })
   const tokens: Token[] = []
   let isAfterSpace = false
   for (let at = 0; at < sql.length; ) {
     const [type, end] =
-      tokens.length < tokensMax ? scan(sql, at, hasEscapes) : (['opaque', sql.length] as const)
-    if (type !== 'space') {
-      const text = sql.slice(at, end)
+      tokens.length < tokensMax ? scan(sql, at, lexer) : (['opaque', sql.length] as const)
+    const text = sql.slice(at, end)
+    // Stored failures have shapes in which an executable comment ends with two symbols.
+    if (text === '*/') tokens.push(symbol('*', isAfterSpace), symbol('/', false))
+    else if (type !== 'space') {
       const word = type === 'word' || type === 'symbol' ? text.toLowerCase() : ''
       tokens.push({ type, text, word, isAfterSpace })
     }

@@ -1,4 +1,5 @@
 import { messageOf } from '@lockstep/process/async'
+import { maskSpans } from '@lockstep/process/internal'
 import { readText } from '../../file/text-file.ts'
 import { tokenize } from '../../proxy/sql/tokens.ts'
 import { RaceError } from '../../race-error.ts'
@@ -12,27 +13,25 @@ export interface SchemaStatement extends ScriptStatement {
   readonly path: string
 }
 
-const comment = String.raw`(?:/\*M?!\d*\s*)?`
 /** What a dump sets for the replication of its own server. */
-const replication = new RegExp(
-  String.raw`^${comment}set\s+@@(global\.gtid_purged|session\.sql_log_bin)`,
-  'i',
-)
-const aboutDatabase = new RegExp(
-  String.raw`^${comment}(use\b|(create(\s+or\s+replace)?|drop|alter)\s+(database|schema)\b)`,
-  'i',
-)
+const replication = /^\s*set\s+@@(global\.gtid_purged|session\.sql_log_bin)/i
+const aboutDatabase = /^\s*(use\b|(create(\s+or\s+replace)?|drop|alter)\s+(database|schema)\b)/i
+const definer = /^(\s*create\b[^"(]*?)\bdefiner\s*=\s*[^\s@]+@\S+/i
+
+const mask = (sql: string): string =>
+  maskSpans(sql, 'mysql', { comment: ' ', quoted: '"', marker: ' ' })
+
 /** A dump names the definers of its views, triggers and routines, but those users do not exist here. */
-const definer = new RegExp(
-  String.raw`^(${comment}create\b[^'"(]*?)\bdefiner\s*=\s*[^\s@]+@[^\s*]+`,
-  'i',
-)
+function withoutDefiner(sql: string): string {
+  const [whole = '', before = ''] = definer.exec(mask(sql)) ?? []
+  return sql.slice(0, before.length) + sql.slice(whole.length)
+}
 
 export async function readSchema(paths: readonly string[]): Promise<readonly SchemaStatement[]> {
   const files = await Promise.all(
     paths.map(async (path) => splitScript(await readText(path)).map((one) => ({ ...one, path }))),
   )
-  return files.flat().filter(({ sql }) => !replication.test(sql))
+  return files.flat().filter(({ sql }) => !replication.test(mask(sql)))
 }
 
 /** Runs the files as they are on a throwaway server. Resolves with the database that they left selected. */
@@ -60,7 +59,7 @@ export async function loadConfinedSchema(
   const client = await SqlClient.connect(account, { signal })
   try {
     const open = await otherDatabases(client, account.database)
-    const confined = statements.filter(({ sql }) => !aboutDatabase.test(sql))
+    const confined = statements.filter(({ sql }) => !aboutDatabase.test(mask(sql)))
     await runAll(confined, client, async (sql) => {
       refuseOthers(sql, open)
       await runPortably(client, sql).catch(async (error: unknown) => {
@@ -68,9 +67,8 @@ export async function loadConfinedSchema(
         // With a binary log, only an administrator may create a trigger or a function. It still runs as the account.
         refuseOthers(sql, await otherDatabases(administrator, account.database))
         await administrator.run(`use ${quoted(account.database)}`)
-        await administrator.run(
-          sql.replace(/\b(trigger|function)\b/i, `definer = ${account.user}@'%' $&`),
-        )
+        const at = mask(sql).search(/\b(trigger|function)\b/i)
+        await administrator.run(`${sql.slice(0, at)}definer = ${account.user}@'%' ${sql.slice(at)}`)
       })
     })
   } finally {
@@ -94,7 +92,7 @@ async function runAll(
 ): Promise<void> {
   for (const { sql, path, line } of statements) {
     try {
-      await run(sql.replace(definer, '$1'))
+      await run(withoutDefiner(sql))
     } catch (error) {
       if (!isRefusal(error) && codeOf(error) !== 'bad-file') throw error
       throw new RaceError(

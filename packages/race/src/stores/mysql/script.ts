@@ -1,11 +1,11 @@
+import { inferRules, SqlLexer } from '@lockstep/process/internal'
+
 /** A statement of an SQL file, without its delimiter and the comments before it. */
 export interface ScriptStatement {
   readonly sql: string
   readonly line: number
 }
 
-/** White space or a comment. An executable comment, which begins with `/*!`, is part of a statement. */
-const blank = /\s+|(?:#|--(?=\s|$))[^\n]*|\/\*(?!M?!)[^]*?\*\//y
 const delimiterCommand = /delimiter[ \t]+(\S+)[^\n]*/iy
 
 /** Splits a file as the `mysql` client does, which alone knows the command `DELIMITER`. */
@@ -13,43 +13,26 @@ export function splitScript(script: string): readonly ScriptStatement[] {
   const statements: ScriptStatement[] = []
   let delimiter = ';'
   let [line, counted] = [1, 0]
+  const lexer = new SqlLexer(script, inferRules(script, 'mysql'))
   for (let at = 0; at < script.length; ) {
-    const command = matchAt(delimiterCommand, script, at)
-    const skipped = command ?? matchAt(blank, script, at)
-    delimiter = command?.[1] ?? delimiter
-    if (skipped !== null) {
-      at += skipped[0].length
+    delimiterCommand.lastIndex = at
+    const command = delimiterCommand.exec(script)
+    if (command !== null || /\s/.test(script.charAt(at))) {
+      delimiter = command?.[1] ?? delimiter
+      at += command?.[0].length ?? 1
       continue
     }
-    const end = endOfStatement(script, at, delimiter)
+    const span = lexer.spanAt(at)
+    if (span?.type === 'comment' && span.isClosed) {
+      at = span.end
+      continue
+    }
+    let end = span?.end ?? at
+    while (end < script.length && !script.startsWith(delimiter, end))
+      end = lexer.spanAt(end)?.end ?? end + 1
     for (; counted < at; counted++) if (script[counted] === '\n') line++
     if (end > at) statements.push({ sql: script.slice(at, end).trimEnd(), line })
     at = end + delimiter.length
   }
   return statements
-}
-
-function endOfStatement(script: string, start: number, delimiter: string): number {
-  let at = start
-  while (at < script.length && !script.startsWith(delimiter, at)) {
-    const character = script.charAt(at)
-    if ('\'"`'.includes(character)) at = endOfQuoted(script, at)
-    else at += ('#-/'.includes(character) && matchAt(blank, script, at)?.[0].length) || 1
-  }
-  return at
-}
-
-/** A doubled quote needs no care: it reads as the end of one string and the start of another. */
-function endOfQuoted(script: string, start: number): number {
-  const quote = script[start]
-  for (let at = start + 1; at < script.length; at++) {
-    if (script[at] === quote) return at + 1
-    if (script[at] === '\\' && quote !== '`') at++
-  }
-  return script.length
-}
-
-function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
-  pattern.lastIndex = at
-  return pattern.exec(text)
 }

@@ -1,5 +1,6 @@
 /** Splits SQL of all three dialects into tokens, with a group for each pair of parentheses. It rejects nothing. */
 import type { SqlDialect } from '@lockstep/drivers'
+import { inferRules, SqlLexer, sqlNameCharacter } from '@lockstep/process/internal'
 import { asciiLowercase } from '../ascii-lowercase.ts'
 
 export interface Token {
@@ -20,41 +21,37 @@ export type Tokens = readonly Token[]
 const depthMax = 64
 const none: Tokens = []
 
-const quoted = (quote: string): string => `(?:${quote}[^${quote}]*${quote})+`
-const escaping = (quote: string): string =>
-  String.raw`(?:${quote}[^${quote}\\]*(?:\\[^][^${quote}\\]*)*${quote})+`
-
-function patternOf(comment: string, text: string, name: string, parameter: string): RegExp {
-  const letter = String.raw`[\w$\P{ASCII}]`
+/** Splits the code between the lexer's spans. A `prefix` belongs to the string after it. */
+function patternOf(prefix: string, parameter: string, space = ''): RegExp {
   const forms = [
-    String.raw`(?<space>\s+|${comment}|/\*[^]*?(?:\*/|$))`,
-    String.raw`(?<literal>${text}|\d+(?:\.\d*)?(?:e[+-]?\d+)?(?!${letter}))`,
+    String.raw`(?<space>[ \t-\r${space}]+)`,
+    `(?<prefix>${prefix}(?='))`,
+    String.raw`(?<literal>\d+(?:\.\d*)?(?:e[+-]?\d+)?(?!${sqlNameCharacter}))`,
     `(?<parameter>${parameter})`,
-    `(?<name>${name}|${letter}+)`,
+    `(?<name>${sqlNameCharacter}+)`,
     String.raw`::|\|\||[<>=!]+|[^]`,
   ]
-  return new RegExp(forms.join('|'), 'giu')
+  return new RegExp(forms.join('|'), 'iy')
 }
 
+const byteOrderMark = '\ufeff'
 const patterns: Readonly<Record<SqlDialect, RegExp>> = {
-  postgres: patternOf(
-    '--.*',
-    String.raw`e${escaping("'")}|[xb]?${quoted("'")}|\$(?<tag>[a-z_]\w*|)\$[^]*?(?:\$\k<tag>\$|$)`,
-    quoted('"'),
-    String.raw`\$\d+`,
-  ),
-  mysql: patternOf(
-    String.raw`(?:#|--(?=\s)).*`,
-    `[xbn]?${escaping("'")}`,
-    `${quoted('`')}|${escaping('"')}`,
-    String.raw`\?+|:\w+`,
-  ),
-  sqlite: patternOf(
-    '--.*',
-    `x?${quoted("'")}`,
-    String.raw`${quoted('`')}|${quoted('"')}|\[[^\]]*\]`,
-    String.raw`\?\d*`,
-  ),
+  postgres: patternOf('[exb]', String.raw`\$\d+`),
+  mysql: patternOf('[xbn]', String.raw`\?+|:\w+`),
+  sqlite: patternOf('x', String.raw`\?\d*`, byteOrderMark),
+}
+const groupNames = ['space', 'name', 'literal', 'parameter'] as const
+
+type Scanned = readonly [type: Token['type'] | 'space', end: number]
+
+function scan(sql: string, at: number, lexer: SqlLexer, pattern: RegExp): Scanned {
+  const span = lexer.spanAt(at)
+  if (span?.type === 'quoted') return [isQuoted(sql.charAt(at)) ? 'name' : 'literal', span.end]
+  if (span !== undefined) return ['space', span.end]
+  pattern.lastIndex = at
+  const groups = pattern.exec(sql)?.groups ?? {}
+  if (groups['prefix'] !== undefined) return scan(sql, pattern.lastIndex, lexer, pattern)
+  return [groupNames.find((type) => groups[type] !== undefined) ?? 'symbol', pattern.lastIndex]
 }
 
 /** `values` are needed only for the names that `mysql2` puts in the place of `??`. */
@@ -69,12 +66,17 @@ export function tokensOf(sql: string, dialect: SqlDialect, values: unknown): Tok
     isAfterSpace,
     children,
   })
-  for (const { 0: text, groups = {} } of sql.matchAll(patterns[dialect])) {
+  // Tokens are copied into other queries, which must not get code that this server would have skipped.
+  const lexer = new SqlLexer(sql, { ...inferRules(sql, dialect), skipsConditionalComments: true })
+  for (let at = 0; at < sql.length; ) {
+    const [type, end] = scan(sql, at, lexer, patterns[dialect])
+    const text = sql.slice(at, end)
+    at = end
     const list = open.at(-1) ?? top
-    if (groups['literal'] !== undefined) list.push(tokenOf('literal', text))
-    else if (groups['name'] !== undefined)
+    if (type === 'literal') list.push(tokenOf('literal', text))
+    else if (type === 'name')
       pushName(list, tokenOf('name', text, isQuoted(text) ? '' : asciiLowercase(text)))
-    else if (groups['parameter'] !== undefined) {
+    else if (type === 'parameter') {
       const number = /\d/.test(text) ? Number(text.slice(1)) - 1 : parameters++
       const name: unknown =
         text === '??' ? (Array.isArray(values) ? values[number] : values) : undefined
@@ -91,8 +93,8 @@ export function tokensOf(sql: string, dialect: SqlDialect, values: unknown): Tok
       list.push(tokenOf('group', text, '', children))
       open.push(children)
     } else if (text === ')' && --depth < depthMax) open.pop()
-    else if (groups['space'] === undefined) list.push(tokenOf('symbol', text, text))
-    isAfterSpace = groups['space'] !== undefined
+    else if (type !== 'space') list.push(tokenOf('symbol', text, text))
+    isAfterSpace = type === 'space'
   }
   return top
 }
