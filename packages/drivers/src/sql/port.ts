@@ -41,7 +41,7 @@ export interface SqlRunner extends SqlStatements {
   query(sql: string, values?: readonly string[]): Promise<SqlResult<TextRow>>
   /**
    * Runs one of the application's statements. Rows follow the client's settings, but no integer is rounded. In MySQL
-   * and MariaDB, a number, a bigint or a decimal string is as exact as its literal, and the rows of a procedure are
+   * and MariaDB, a number, a bigint or a decimal string is exact in sums and products, and the rows of a procedure are
    * those of all its selects.
    *
    * @throws {DriverError} `invalid-parameter`.
