@@ -16,9 +16,10 @@ import { notePrepared } from './mysql-prepared.ts'
 import { bind, type Bound } from './parameters/mysql-binding.ts'
 import { BitColumns } from './parameters/mysql-bit-columns.ts'
 import { numericCallsIn, type Select } from './parameters/mysql-orderings.ts'
+import { type CountColumns, findInvalidPositions } from './parameters/mysql-positions.ts'
 import { Repertoire } from './parameters/mysql-repertoire.ts'
 import { syntaxOf } from './parameters/mysql-syntax.ts'
-import { checkNonValues } from './parameters/non-values.ts'
+import { replaceNonValues } from './parameters/non-values.ts'
 import type { SqlConnection, SqlDriver, SqlRunner, SqlValue, TextRow } from './port.ts'
 import { asText } from './text-rows.ts'
 import { isBefore, serverOf, type SqlServer } from './versions.ts'
@@ -205,8 +206,14 @@ function runnerOf(client: MysqlClient, known: Known): SqlRunner {
       infersTypes: infersTypes(known),
       numericCalls: await numericCallsIn(syntax, values, select, askIfInfersTypes),
       bits: await known.bitColumns.placeholdersIn(syntax, values, (text) => client.query(text)),
+      invalidPositions: await findInvalidPositions(syntax, values, countColumns),
       unencodable: await known.repertoire.unencodable(client, values, select),
     })
+  }
+  const countColumns: CountColumns = async (sql, values) => {
+    const bound = await bindingOf(sql, values)
+    const [, fields] = await prepared(bound.sql, bound.values)
+    return Array.isArray(fields) ? fields.length : undefined
   }
   // Binding may ask the server first. A later statement waits for that, or it would overtake this one.
   let pending: Promise<unknown> | undefined
@@ -220,8 +227,8 @@ function runnerOf(client: MysqlClient, known: Known): SqlRunner {
     known.bitColumns.note(sql)
     return reply
   }
-  const send = async (sql: string, values: readonly SqlValue[]): Promise<MysqlReply> => {
-    checkNonValues(sql, values, 'mysql')
+  const send = async (sql: string, given: readonly SqlValue[]): Promise<MysqlReply> => {
+    const values = replaceNonValues(sql, given, 'mysql')
     // Not every statement can be prepared.
     if (values.length === 0 || client.execute === undefined)
       return unprepared(sql, statementOf(sql), values)

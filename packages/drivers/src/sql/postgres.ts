@@ -3,7 +3,7 @@ import { postgresRisks } from '../server-risks.ts'
 import { type Autocommit, type SqlAdapter, statementsOnly } from './adapter.ts'
 import { driverFor } from './common-driver.ts'
 import { connectionOf, fromPool } from './connections.ts'
-import { checkNonValues } from './parameters/non-values.ts'
+import { replaceNonValues, warnOfOrderedNaN } from './parameters/non-values.ts'
 import { type PgliteClient, pgliteClient } from './pglite.ts'
 import type {
   Row,
@@ -163,8 +163,9 @@ async function borrow(pool: PostgresPool): Promise<SqlConnection<PostgresClient>
 
 function runnerOf(client: PostgresClient): SqlRunner {
   const run = async (sql: string, values: readonly SqlValue[] | undefined): Promise<SqlResult> => {
-    checkNonValues(sql, values ?? [], 'postgres')
-    const reply = await client.query(sql, values && ([...values] as string[]))
+    const sent = values && replaceNonValues(sql, values, 'postgres')
+    warnOfOrderedNaN(sql, sent ?? [])
+    const reply = await client.query(sql, sent && ([...sent] as string[]))
     return resultsOf(reply).at(-1) as SqlResult
   }
   return {

@@ -5,7 +5,7 @@ import { sqliteRisks } from '../server-risks.ts'
 import type { Autocommit, SqlAdapter } from './adapter.ts'
 import { CommonDriver, driverFor } from './common-driver.ts'
 import { sqlFailureOf } from './failures.ts'
-import { checkNonValues } from './parameters/non-values.ts'
+import { replaceNonValues } from './parameters/non-values.ts'
 import type { Row, SqlDriver, SqlResult, SqlRunner, SqlValue, TextRow } from './port.ts'
 import { asText } from './text-rows.ts'
 import { serverOf } from './versions.ts'
@@ -149,13 +149,13 @@ function runnersOf(
     dialect: 'sqlite',
     query: (sql, values = []) => retryWhileBusy(() => asText(run(prepareCached(sql), values))),
     async execute(sql, values = []) {
-      checkNonValues(sql, values, 'sqlite')
+      const sent = replaceNonValues(sql, values, 'sqlite')
       readsBigInts ??=
         typeof Object.values(client.prepare('select 1').all()[0] ?? {})[0] === 'bigint'
       const statement = client.prepare(sql)
       // Otherwise an integer above 2^53, such as a Snowflake ID, makes the client throw.
       statement.setReadBigInts?.(true)
-      const result = run(statement, values.map(sqliteValueOf))
+      const result = run(statement, sent.map(sqliteValueOf))
       if (!readsBigInts) for (const row of result.rows) narrowIntegers(row)
       return result
     },

@@ -4,9 +4,11 @@ import mysql from 'mysql2/promise'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { sqlDriver } from '../../src/index.ts'
 import { withReserve } from '../../src/internal.ts'
+import { nonValueCases } from '../non-value-cases.ts'
 import { sqlCases } from '../sql-cases.ts'
 import { executeCases } from './mysql-execute-cases.ts'
 import { literalCases } from './mysql-literal-cases.ts'
+import { positionCases } from './mysql-position-cases.ts'
 
 const autocommit = (connection) => void connection.query('set autocommit = 1')
 
@@ -49,6 +51,8 @@ describe.skipIf(!hasServer('mariadb'))(
 
     describe('the statements of an application', () => {
       executeCases(() => pool({ connectionLimit: 1 }).on('connection', autocommit))
+      positionCases(() => pool({ connectionLimit: 1 }).on('connection', autocommit))
+      nonValueCases(() => sqlDriver(pool({ connectionLimit: 1 }).on('connection', autocommit)))
       literalCases((options) =>
         pool({ ...options, connectionLimit: 1 }).on('connection', autocommit),
       )

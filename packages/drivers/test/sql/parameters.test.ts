@@ -90,7 +90,6 @@ test('a count is never cast, and a string never enters the SQL', async () => {
     'rows ? preceding',
     'lag(a, ?)',
     'ntile(?)',
-    'order by a, ?',
   )
   const property = fc.asyncProperty(counts, fc.nat(), fc.string(), async (sql, count, text) => {
     const sent = await sentFor(sql, [count])
@@ -99,6 +98,24 @@ test('a count is never cast, and a string never enters the SQL', async () => {
   })
   await fc.assert(property, runs)
 })
+
+test('only the position of a column enters an ORDER BY', async () => {
+  const sql = 'select a, b from t order by ?'
+  expect(await sentFor(sql, [2])).toEqual({ sql: sql.replace('?', '2 '), values: [] })
+  for (const value of [0, -1, 3, 1.5, '2'])
+    expect((await sentFor(sql, [value])).values).toEqual([value])
+})
+
+test.for([2, 2n, '2'])(
+  'a tested difference binds %o as a decimal, so that an unsigned column can go below zero',
+  async (count) => {
+    const sql = 'update item set stock = stock - ? where stock - ? >= 0'
+    expect(await sentFor(sql, [count, count])).toEqual({
+      sql: 'update item set stock = stock - cast(? as signed) where stock - cast(? as decimal(65, 0)) >= 0',
+      values: ['2', '2'],
+    })
+  },
+)
 
 test('a list or a range of long keys becomes the same condition in single comparisons', async () => {
   const keys = fc.array(fc.bigInt(10n ** 15n, 10n ** 19n), { minLength: 2 })
@@ -129,7 +146,7 @@ test.for([Number.NaN, Infinity, new Date(Number.NaN), new Date(8e15)])(
 test('a lookup of NaN runs, with one warning', async () => {
   const warning = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
   onTestFinished(() => warning.mockRestore())
-  for (const sql of ['select coalesce(a, ?) from t', 'update t set a = 1 where id = ?'])
-    expect((await sentFor(sql, [Number.NaN])).values).toEqual([Number.NaN])
+  expect((await sentFor('select coalesce(a, ?) from t', [Number.NaN])).values).toEqual([Number.NaN])
+  expect((await sentFor('update t set a = 1 where id = ?', [Number.NaN])).values).toEqual([null])
   expect(warning).toHaveBeenCalledOnce()
 })

@@ -26,6 +26,13 @@ test.each([
   ['commit; select 1', undefined],
 ])('the control statement %#', (sql, control) => expect(controlIn(sql, 'postgres')).toBe(control))
 
+test.each([
+  ['mysql', '# a\ncommit'],
+  ['mysql', '/*!40101 commit */'],
+  ['postgres', '/* a /* b */ c */ commit'],
+  ['postgres', '-- a\rcommit'],
+] as const)('%s commits at %j', (dialect, sql) => expect(controlIn(sql, dialect)).toBe('commit'))
+
 describe('a transaction of an ORM in a global one', () => {
   test.each([
     [['begin', 'savepoint a', 'release savepoint a', 'x', 'commit'], 'committed'],

@@ -1,5 +1,5 @@
 /**
- * Gives each parameter of a prepared statement the type of its literal.
+ * Gives each parameter of a prepared statement a type that suits its value and its role.
  *
  * `mysql2` binds a number as a double, and a bigint as a string. MySQL also keeps a parameter's type from one execution
  * to the next. So the statement states the type of each value, and values of other types get another statement.
@@ -21,6 +21,8 @@ export interface ServerFacts {
   readonly numericCalls: ReadonlySet<string | undefined>
   /** The placeholders that store a bigint in a `BIT` column. */
   readonly bits: ReadonlySet<Placeholder>
+  /** The placeholders in `ORDER BY` and `GROUP BY` whose numbers name no column. */
+  readonly invalidPositions: ReadonlySet<Placeholder>
   /** The strings that the connection's character set cannot carry. */
   readonly unencodable: ReadonlySet<SqlValue>
 }
@@ -47,12 +49,33 @@ export function bind(syntax: Syntax, values: readonly SqlValue[], facts: ServerF
     // A placeholder needs no space after a keyword, but its replacement does.
     const space = /\w/.test(sql.charAt(at - 1)) ? ' ' : ''
     if (text !== '?') edits.push({ start: at, end: at + 1, text: space + text })
+    if (value === Infinity && !facts.infersTypes)
+      edits.push(...numericComparison(syntax, placeholder))
     return bound
   })
   return { sql: edited(sql, edits), values: sent }
 }
 
+/**
+ * MariaDB converts a number that is compared with a date, and an infinity becomes the zero date. So `starts > ?` would
+ * match every row. Adding 0 converts the date to a number instead.
+ */
+function numericComparison({ tokens }: Syntax, { index, role }: Placeholder): readonly Edit[] {
+  if (role !== 'compared') return []
+  const textAt = (offset: number): string => tokens[index + offset]?.text ?? ''
+  const insert = (offset: number, shift: number, text: string): readonly Edit[] => {
+    const start = (tokens[index + offset]?.at ?? 0) + shift
+    return [{ start, end: start, text }]
+  }
+  const [left] = /(?<![<=>])[<>]=?$/.exec([-3, -2, -1].map(textAt).join('')) ?? []
+  if (left !== undefined) return insert(-left.length, 0, '+ 0 ')
+  const [right] =
+    /^[<>]=?(?![<=>]|(?:all|any|some)\()/.exec([1, 2, 3, 4].map(textAt).join('')) ?? []
+  return right === undefined ? [] : insert(right.length, 1, ' 0 +')
+}
+
 function roleOf(placeholder: Placeholder, value: SqlValue, facts: ServerFacts): Role {
+  if (facts.invalidPositions.has(placeholder)) return 'returned'
   if (facts.numericCalls.has(placeholder.call)) return 'operand'
   if (typeof value !== 'bigint' || placeholder.column === undefined) return placeholder.role
   return facts.bits.has(placeholder) ? 'argument' : 'stored'
@@ -83,7 +106,7 @@ function numberBinding(value: number | bigint, role: Role): Binding {
   const numeral = numeralOf(value)
   if (role === 'limit')
     return ['?', value > Number.MAX_SAFE_INTEGER ? `${Number.MAX_SAFE_INTEGER}` : numeral]
-  if (role === 'constant') return [`${numeral} `]
+  if (role === 'constant' && Number.isFinite(Number(value))) return [`${numeral} `]
   if (typeof value === 'bigint')
     return (integerRoles.has(role) ? exactBinding(numeral, role) : undefined) ?? ['?', value]
   // MySQL compares an infinity wrongly.
@@ -117,7 +140,7 @@ function exactBinding(numeral: string, role: Role): Binding | undefined {
 
 function edited(sql: string, edits: readonly Edit[]): string {
   let [result, done] = ['', 0]
-  for (const { start, end, text } of edits.toSorted((a, b) => a.start - b.start)) {
+  for (const { start, end, text } of edits.toSorted((a, b) => a.start - b.start || a.end - b.end)) {
     result += sql.slice(done, start) + text
     done = end
   }

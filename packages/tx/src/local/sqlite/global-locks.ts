@@ -59,9 +59,7 @@ export async function withGuards<Result>(
   const definitions = (await connection.query(replacingSchema)).rows.map((row) =>
     String(row['sql']),
   )
-  const mayReplace = [sql, ...definitions].some((one) =>
-    replacing.test(maskSql(one, 'sqlite')),
-  )
+  const mayReplace = [sql, ...definitions].some((one) => replacing.test(maskSql(one, 'sqlite')))
   if (!mayReplace) return await run()
   const [setting] = (await connection.query('select * from pragma_recursive_triggers')).rows
   if (Number(setting?.['recursive_triggers']) === 1) return await run()
