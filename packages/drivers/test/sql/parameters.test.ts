@@ -146,7 +146,9 @@ test.for([Number.NaN, Infinity, new Date(Number.NaN), new Date(8e15)])(
 test('a lookup of NaN runs, with one warning', async () => {
   const warning = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
   onTestFinished(() => warning.mockRestore())
-  expect((await sentFor('select coalesce(a, ?) from t', [Number.NaN])).values).toEqual([Number.NaN])
-  expect((await sentFor('update t set a = 1 where id = ?', [Number.NaN])).values).toEqual([null])
+  // A warning is given once in a process, and no other test has NaN as its third parameter.
+  const values = ['a', 'b', Number.NaN]
+  expect((await sentFor('select ?, ?, coalesce(a, ?) from t', values)).values).toEqual(values)
+  expect((await sentFor('update t set a = ?, b = ? where id = ?', values)).values[2]).toBeNull()
   expect(warning).toHaveBeenCalledOnce()
 })
