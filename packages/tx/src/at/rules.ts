@@ -5,8 +5,8 @@ export interface AtRules {
   /**
    * What a rollback does with a row whose current image is `now`.
    *
-   * `refuse`: another writer has changed the row since, without a global lock. This is a dirty write. To
-   * restore the old image would destroy it.
+   * `refuse`: another writer has changed the same data since, without a global lock. This is a dirty write.
+   * To restore the old image would destroy it.
    */
   undo(change: RowChange, now: Image): 'restore' | 'keep' | 'refuse'
 }

@@ -13,7 +13,10 @@ import type { AtRules } from './rules.ts'
 export interface UndoTransaction<Change extends RowChange = RowChange> {
   /** The changes to undo, the latest first. */
   changes(): Promise<readonly Change[]>
-  /** Locks the rows of these changes, and returns their current images. They are distinct rows of one table. */
+  /**
+   * Locks the rows of these changes, and returns their current images. They are distinct rows of one table. An image
+   * leaves out another writer's changes of other columns, which `restore` then keeps.
+   */
   lock(changes: readonly Change[]): Promise<readonly Image[]>
   /** Restores the rows' before images. The changes are of one table and one kind. */
   restore(changes: readonly Change[]): Promise<void>
@@ -22,7 +25,7 @@ export interface UndoTransaction<Change extends RowChange = RowChange> {
 /**
  * Undoes all changes.
  *
- * @throws {TxError} `dirty-write` if a row was changed without its global lock.
+ * @throws {TxError} `dirty-write` if somebody without the global lock has overwritten a change.
  */
 export async function undoChanges<Change extends RowChange>(
   transaction: UndoTransaction<Change>,

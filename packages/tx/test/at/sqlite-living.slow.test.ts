@@ -5,6 +5,7 @@ import { sqliteAtResource } from '../../src/index.ts'
 import { connectionStateHolds } from './connection-state-cases.ts'
 import type { LivingDatabase } from './living-database.ts'
 import { migrationsHold } from './migration-cases.ts'
+import { otherWritersHold } from './other-writer-cases.ts'
 import { undecidedChangesHold } from './undecided-cases.ts'
 
 const client = new DatabaseSync(':memory:')
@@ -23,6 +24,7 @@ const database: LivingDatabase = {
 
 undecidedChangesHold(database, 'all')
 migrationsHold(database)
+otherWritersHold(database)
 connectionStateHolds(database)
 
 test.each([[['missing']], [['lockstep_change']], ['bill']])(

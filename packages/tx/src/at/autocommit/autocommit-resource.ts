@@ -16,14 +16,13 @@ import { createIn, type SqlDatabase, type Statement } from '../../local/port.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, checkAtOptions } from '../../local/lock-wait.ts'
 import { forgetPlans } from '../../local/undecided/plan-cache.ts'
-import { resolvingRules, soundAtRules } from '../rules.ts'
 import { drain } from '../drain.ts'
-import { undoChanges, withRemedy } from '../undo.ts'
+import { withRemedy } from '../undo.ts'
 import { AutocommitStatements } from './autocommit-statements.ts'
 import { Catalog } from './catalog.ts'
 import type { Engine, Execute, Table } from './engine.ts'
 import { createLayouts, hasLayouts, storeLayout } from './layouts.ts'
-import { LiteralUndo } from './literal-undo.ts'
+import { undoRecords } from './literal-undo.ts'
 import { dropTriggers, installTriggers, isRecorded } from './triggers.ts'
 import { undoRecordsOf } from './undo-records.ts'
 import { notEnabledHandlers } from './unlisted-tables.ts'
@@ -171,7 +170,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
 
   /**
    * Completes a rollback that found a dirty write. `keep` leaves the dirty rows as they are now, and
-   * `restore` overwrites them. All other rows of the branch are restored.
+   * `restore` overwrites them whole. All other rows of the branch are restored.
    */
   async resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> {
     await this.#undo(branch, dirtyRows)
@@ -185,15 +184,13 @@ export class AutocommitResource<Session> implements Resource<Session> {
   }
 
   #undo(branch: string, dirtyRows?: 'keep' | 'restore'): Promise<BranchEnd> {
-    const rules = dirtyRows === undefined ? soundAtRules : resolvingRules(dirtyRows)
     const engine = this.#engine
     const { forUpdate } = this.#database.dialect
     return this.#withFixedSettings(async (run) => {
       const marker = await this.#markers.fence(run, branch)
       if (marker !== 'open') return marker
       const records = await undoRecordsOf(engine, run, branch, dirtyRows)
-      const options = { engine, forUpdate, rules, records }
-      await undoChanges(new LiteralUndo({ ...options, run: await engine.beginUndo(run) }), rules)
+      await undoRecords({ engine, forUpdate, run: await engine.beginUndo(run) }, records, dirtyRows)
       await engine.leaveTraces?.(run, branch)
       return await this.#end(run, branch, 'rolled-back')
     }, longWorkMs).catch((error: unknown) => {

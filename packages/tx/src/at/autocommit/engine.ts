@@ -112,6 +112,8 @@ export interface Engine {
   readonly branch: string
   /** An expression for the maximum size in bytes of one image. The statement that restores a row holds a whole one. */
   readonly imageBytesMax: string
+  /** The keywords of an update that skips a row which would violate a constraint. */
+  readonly updateOrSkip: string
   /** Rejects if the server is too old. */
   check(): Promise<void>
   outline(run: Statement): Promise<Outline>
@@ -120,6 +122,8 @@ export interface Engine {
   /** Those of the named tables that exist. */
   tables(run: Statement, names: readonly string[]): Promise<readonly Table[]>
   columns(run: Statement, table: string): Promise<readonly Column[]>
+  /** The columns that an update changes without naming them. */
+  automaticColumns?(run: Statement, table: string): Promise<readonly string[]>
   foreignKeysTo(run: Statement, table: string): Promise<readonly ForeignKeyColumn[]>
   /** An expression that changes with the table's columns and triggers. */
   fingerprint(table: string): string

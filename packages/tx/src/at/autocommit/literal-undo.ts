@@ -1,73 +1,145 @@
-import type { Statement } from '../../local/port.ts'
 import { TxError } from '../../core/tx-error.ts'
+import { groupBy } from '../group-by.ts'
+import { mergedRow } from '../merged-row.ts'
 import { type Image, type RowChange, rowOf, rowsMax } from '../row-change.ts'
-import type { AtRules } from '../rules.ts'
-import { type UndoTransaction, undoWithChildren } from '../undo.ts'
-import {
-  type ForeignKeyColumn,
-  type Column,
-  type Engine,
-  imageOf,
-  keyOf,
-  quoted,
-} from './engine.ts'
-import type { RecordedColumn, UndoRecord } from './undo-records.ts'
+import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
+import { dirtyWrite, undoChanges, type UndoTransaction, undoWithChildren } from '../undo.ts'
+import { currentImage, type UndoConnection, whereKey } from './current-image.ts'
+import { type Column, type ForeignKeyColumn, imageOf, keyOf, quoted } from './engine.ts'
+import type { UndoRecord } from './undo-records.ts'
 
 /** The context of one branch's rollback. */
-interface UndoOptions {
-  readonly engine: Engine
-  /** The runner from `Engine.beginUndo`. */
-  readonly run: Statement
+interface UndoOptions extends UndoConnection {
   /** The latest first. */
   readonly records: readonly UndoRecord[]
-  readonly forUpdate: string
   readonly rules: AtRules
+  /** Collects the rows with a dirty write. These are compared whole, and never merged. */
+  readonly dirty: Set<string>
+}
+
+/** A row in which another writer has changed other columns, and the values that it is to get. */
+interface Merge {
+  readonly now: string
+  readonly values: readonly string[]
+}
+
+/**
+ * Undoes a branch's records, which come with the latest first. `dirtyRows` is an operator's choice.
+ *
+ * @throws {TxError} `dirty-write` or `cannot-undo`.
+ */
+export async function undoRecords(
+  connection: UndoConnection,
+  records: readonly UndoRecord[],
+  dirtyRows: 'keep' | 'restore' | undefined,
+): Promise<void> {
+  const rules = dirtyRows === undefined ? soundAtRules : resolvingRules(dirtyRows)
+  const options = { ...connection, records, rules, dirty: new Set<string>() }
+  if (dirtyRows === 'keep') {
+    // A row may prove dirty only after its later updates are undone. So a trial run finds the rows to keep.
+    await connection.run('savepoint lockstep_trial')
+    await undoChanges(new LiteralUndo(options), rules)
+    await connection.run('rollback to savepoint lockstep_trial')
+  }
+  await undoChanges(new LiteralUndo(options), rules)
 }
 
 /** Reads and restores the rows of one branch. An image is a list of SQL literals, one for each column. */
-export class LiteralUndo implements UndoTransaction<UndoRecord> {
+class LiteralUndo implements UndoTransaction<UndoRecord> {
   readonly #options: UndoOptions
   readonly #foreignKeys = new Map<string, readonly ForeignKeyColumn[]>()
-  /** The oldest change of each row that is not fully undone yet. */
-  readonly #pending = new Map<string, RowChange>()
+  /** The changes of each row that is not fully undone yet, the latest first. */
+  readonly #pending: Map<string, readonly UndoRecord[]>
   readonly #columns = new Map<string, readonly Column[]>()
+  readonly #automaticColumns = new Map<string, readonly string[]>()
+  readonly #merges = new Map<UndoRecord, Merge>()
   #group: readonly RowChange[] = []
 
   constructor(options: UndoOptions) {
     this.#options = options
+    this.#pending = new Map(groupBy(options.records, rowOf))
   }
 
   changes(): Promise<readonly UndoRecord[]> {
-    const { records } = this.#options
-    for (const record of records) this.#pending.set(rowOf(record), record)
-    return Promise.resolve(records)
+    return Promise.resolve(this.#options.records)
   }
 
   async lock(changes: readonly UndoRecord[]): Promise<readonly Image[]> {
     for (const done of this.#group)
-      if (this.#pending.get(rowOf(done)) === done) this.#pending.delete(rowOf(done))
+      if (this.#pending.get(rowOf(done))?.at(-1) === done) this.#pending.delete(rowOf(done))
     this.#group = changes
+    this.#merges.clear()
     const images: Image[] = []
-    for (const change of changes) images.push(await this.#imageNow(change))
+    for (const change of changes) images.push(await this.#comparedImage(change))
     return images
   }
 
   async restore(changes: readonly UndoRecord[]): Promise<void> {
+    const { rules, dirty } = this.#options
     for (const change of changes) {
+      const merge = this.#merges.get(change)
+      if (merge !== undefined) {
+        if (await this.#writeMerge(change, merge)) continue
+        dirty.add(rowOf(change))
+        const action = rules.undo(change, merge.now)
+        if (action === 'refuse') throw dirtyWrite(change)
+        if (action === 'keep') continue
+      }
       if (change.before === null && (await this.#mustStay(change))) continue
       await this.#write(change)
-      if ((await this.#imageNow(change)) === change.before) continue
+      if ((await currentImage(this.#options, change)) === change.before) continue
       const text = `the row ${change.key} of ${change.table} did not get its old values back`
       throw new TxError('cannot-undo', text)
     }
   }
 
+  /** The row's image, or the after image if the row can be merged. */
+  async #comparedImage(change: UndoRecord): Promise<Image> {
+    const now = await currentImage(this.#options, change)
+    if (soundAtRules.undo(change, now) !== 'refuse') return now
+    const merge = await this.#mergeOf(change, now)
+    if (merge === undefined) {
+      this.#options.dirty.add(rowOf(change))
+      return now
+    }
+    this.#merges.set(change, merge)
+    return change.after
+  }
+
+  async #mergeOf(change: UndoRecord, now: Image): Promise<Merge | undefined> {
+    const { engine, run, dirty } = this.#options
+    const { table, columns, before, after, hasGuessedColumns } = change
+    if (before === null || after === null || now === null) return undefined
+    if (hasGuessedColumns || dirty.has(rowOf(change))) return undefined
+    const automatic =
+      this.#automaticColumns.get(table) ?? (await engine.automaticColumns?.(run, table)) ?? []
+    this.#automaticColumns.set(table, automatic)
+    const values = mergedRow(
+      { before: before.split(','), after: after.split(','), now: now.split(',') },
+      columns.map(({ name }) => (automatic.includes(name) ? 'automatic' : 'plain')),
+    )
+    return values && { now, values }
+  }
+
+  /** A merged row has never existed, so it may violate a constraint across its columns. Then this returns false. */
+  async #writeMerge(change: UndoRecord, { now, values }: Merge): Promise<boolean> {
+    const { engine, run } = this.#options
+    const current = now.split(',')
+    // An automatic column keeps its value only if it is assigned.
+    const sets = change.columns.map(
+      ({ name, oldValue }, at) =>
+        `${quoted(name)} = ${values[at] === current[at] ? quoted(name) : oldValue}`,
+    )
+    await run(
+      `${engine.updateOrSkip} ${quoted(change.table)} set ${sets.join(', ')} ${whereKey(change)}`,
+    )
+    return (await currentImage(this.#options, change)) === values.join()
+  }
+
   /** Whether deleting this new row would cascade to another writer's row, and an operator has chosen `keep`. */
   async #mustStay(change: UndoRecord): Promise<boolean> {
     const cascading = (await this.#keysTo(change.table)).filter(({ cascades }) => cascades === '1')
-    const foreignChild = (await this.#childrenOf(change, cascading)).find(
-      (one) => !this.#pending.has(rowOf(one)),
-    )
+    const foreignChild = await this.#firstForeign(await this.#childrenOf(change, cascading))
     if (
       foreignChild === undefined ||
       undoWithChildren(change, foreignChild, this.#options.rules) === 'restore'
@@ -78,9 +150,21 @@ export class LiteralUndo implements UndoTransaction<UndoRecord> {
     return true
   }
 
+  /** Finds a row that the rollback will not restore, or that has values which the branch has not given it. */
+  async #firstForeign<Row extends Pick<RowChange, 'table' | 'key'>>(
+    rows: readonly Row[],
+  ): Promise<Row | undefined> {
+    for (const row of rows) {
+      const changes = this.#pending.get(rowOf(row)) ?? []
+      const now = changes[0] && (await currentImage(this.#options, changes[0]))
+      if (!changes.some(({ before, after }) => now === before || now === after)) return row
+    }
+    return undefined
+  }
+
   async #write(change: UndoRecord): Promise<void> {
     const { engine, run } = this.#options
-    const sql = this.#restoreStatement(change, await this.#imageNow(change))
+    const sql = this.#restoreStatement(change, await currentImage(this.#options, change))
     const keys = engine.withoutForeignKeys === undefined ? [] : await this.#keysTo(change.table)
     const children = keys.some(({ child }) => child === change.table)
       ? await this.#childrenOf(change, keys)
@@ -114,7 +198,7 @@ export class LiteralUndo implements UndoTransaction<UndoRecord> {
       const key = keyOf({ columns: all })
       const rows = await run(
         `select ${key.length === 0 ? "''" : imageOf(engine, 't', key)} as row_key from ${quoted(child)} t
-         where (${listOf('from')}) in (select ${listOf('to')} from ${quoted(change.table)} ${this.#where(change)})
+         where (${listOf('from')}) in (select ${listOf('to')} from ${quoted(change.table)} ${whereKey(change)})
          limit ${change.before === null ? rowsMax + 1 : 2}`,
       )
       children.push(...rows.map((row) => ({ table: child, key: String(row['row_key']) })))
@@ -124,54 +208,12 @@ export class LiteralUndo implements UndoTransaction<UndoRecord> {
 
   #restoreStatement(change: UndoRecord, now: Image): string {
     const name = quoted(change.table)
-    if (change.before === null) return `delete from ${name} ${this.#where(change)}`
+    if (change.before === null) return `delete from ${name} ${whereKey(change)}`
     const { columns } = change
     const values = columns.map(({ oldValue }) => oldValue)
-    if (now !== null)
-      return `update ${name} set ${equations(columns, values).join(', ')} ${this.#where(change)}`
     const names = columns.map((column) => quoted(column.name))
+    const sets = names.map((column, at) => `${column} = ${values[at]}`)
+    if (now !== null) return `update ${name} set ${sets.join(', ')} ${whereKey(change)}`
     return `insert into ${name} (${names.join(', ')}) values (${values.join()})`
   }
-
-  async #imageNow(change: UndoRecord): Promise<Image> {
-    const { engine, run, forUpdate } = this.#options
-    const image = imageOf(engine, 't', change.columns)
-    const [row] = await run(
-      `select ${image} as image from ${quoted(change.table)} t ${this.#where(change)} ${forUpdate}`,
-    )
-    if (row === undefined) return null
-    const now = String(row['image'])
-    if (now === change.after || now === change.before) return now
-    for (const recorded of [change.before, change.after])
-      if (recorded !== null && (await this.#isRewritten(change, recorded, now))) return recorded
-    return now
-  }
-
-  /** Whether the row has the values of an image, and only a wider column writes them otherwise, such as 1.50 for 1.5. */
-  async #isRewritten(change: UndoRecord, image: string, now: string): Promise<boolean> {
-    const [recorded, current] = [image.split(','), now.split(',')]
-    const differs = (_: unknown, at: number): boolean => recorded[at] !== current[at]
-    const columns = change.columns.filter(differs)
-    if (!columns.every(mayBeWider)) return false
-    const same = equations(columns, recorded.filter(differs)).join(' and ')
-    const sql = `select 1 from ${quoted(change.table)} ${this.#where(change)} and ${same}`
-    return (await this.#options.run(sql)).length > 0
-  }
-
-  #where(change: UndoRecord): string {
-    return `where ${equations(keyOf(change), change.key.split(',')).join(' and ')}`
-  }
-}
-
-/** A type does not include its precision. */
-function mayBeWider({ type, recordedType }: RecordedColumn): boolean {
-  return type !== recordedType || /^(?:decimal|datetime|time)/.test(type)
-}
-
-/** `column = value` for each column. */
-function equations(
-  columns: readonly Column[],
-  values: readonly (string | undefined)[],
-): readonly string[] {
-  return columns.map(({ name }, at) => `${quoted(name)} = ${values[at]}`)
 }

@@ -19,6 +19,8 @@ export interface RecordedColumn extends Column {
 export interface UndoRecord extends RowChange {
   readonly position: string
   readonly columns: readonly RecordedColumn[]
+  /** Whether the table has new columns, and no layout tells which. Only a comparison of the whole row tests the guess. */
+  readonly hasGuessedColumns: boolean
 }
 
 type Row = Readonly<Record<string, unknown>>
@@ -47,7 +49,9 @@ export async function undoRecordsOf(
   return rows.flatMap((row) => {
     const [current = [], layouts = []] = tables.get(row['relation']) ?? []
     const recorded = recordedColumns(row, current, layouts, dirtyRows === 'restore')
-    const record = fitted(row, recorded, current)
+    const isGuess =
+      recorded.length < current.length && !layouts.some(({ columns }) => columns === recorded)
+    const record = fitted(row, recorded, current, isGuess)
     if (record !== undefined || dirtyRows === 'keep') return record ?? []
     const text = `an undo record does not fit the table ${String(row['relation'])}. Revert its migration, or call resolve('${branch}', 'keep') to leave its rows as they are`
     throw new TxError('cannot-undo', text)
@@ -73,6 +77,7 @@ function fitted(
   row: Row,
   recorded: readonly Column[],
   current: readonly Column[],
+  hasGuessedColumns: boolean,
 ): UndoRecord | undefined {
   const [position, key] = [String(row['position']), String(row['row_key'])]
   const [before, after] = [row['image_before'], row['image_after']].map((image) =>
@@ -98,5 +103,6 @@ function fitted(
     isInexact: columns.some(({ type }) => type === 'json'),
     position,
     columns,
+    hasGuessedColumns,
   }
 }

@@ -34,6 +34,7 @@ export function mysqlEngine(driver: SqlDriver): Engine {
     clearCache: () => catalog.clearCache(),
     tables: (run, names) => catalog.tables(run, names),
     columns: (run, table) => catalog.columns(run, table),
+    automaticColumns: (run, table) => catalog.automaticColumns(run, table),
     foreignKeysTo: (run, table) => catalog.foreignKeysTo(run, table),
   }
 }
@@ -73,6 +74,7 @@ const statements: Omit<Engine, 'check' | 'tables' | 'columns' | 'foreignKeysTo'>
   branch,
   remedyFor,
   imageBytesMax: '@@max_allowed_packet * 15 div 16',
+  updateOrSkip: 'update ignore',
   outline,
   tableNames,
   hasTable,

@@ -106,6 +106,10 @@ export class MysqlTables {
     return storedColumns(await this.#product(), await this.#columnRows(run, table))
   }
 
+  async automaticColumns(run: Statement, table: string): Promise<readonly string[]> {
+    return automaticNames(await this.#columnRows(run, table))
+  }
+
   async foreignKeysTo(run: Statement, table: string): Promise<readonly ForeignKeyColumn[]> {
     const keys = await this.#ownKeys(run)
     if (keys.length === 0) return []
@@ -134,9 +138,7 @@ export class MysqlTables {
       name,
       columns: storedColumns(product, all),
       triggers: present.map((one) => String(one['name'])),
-      automaticColumns: all
-        .filter((one) => Number(one['is_automatic']) === 1)
-        .map((one) => String(one['name'])),
+      automaticColumns: automaticNames(all),
       cascadesIf: (event, isKeyChanged) => {
         if (childBy(`on_${event}`) !== undefined) return 'true'
         return event === 'update' && childBy('on_new_key') !== undefined ? isKeyChanged : 'false'
@@ -177,6 +179,10 @@ export class MysqlTables {
     this.#outer = { rows, until: now + outerKeysMs }
     return rows
   }
+}
+
+function automaticNames(rows: Rows): readonly string[] {
+  return rows.filter((one) => Number(one['is_automatic']) === 1).map(({ name }) => String(name))
 }
 
 function storedColumns(product: Product, rows: Rows): readonly Column[] {

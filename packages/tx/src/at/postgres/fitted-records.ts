@@ -6,6 +6,7 @@ import { TxError } from '../../core/tx-error.ts'
 import { jsonRows, type OwnStatements } from '../../local/postgres/postgres-client.ts'
 import { groupBy } from '../group-by.ts'
 import type { Image } from '../row-change.ts'
+import { fieldsOf } from './image-fields.ts'
 import { PostgresRows, type UndoRecord } from './postgres-rows.ts'
 
 /** A column, also a dropped one. */
@@ -120,18 +121,4 @@ async function rewritten(
     const [before, after] = [imageAt(2 * at), imageAt(2 * at + 1)]
     return { table, key, before, after, sample: after ?? before ?? '' }
   })
-}
-
-/** The fields in the text of a row, with their quotes. A quote within quotes is doubled. */
-function fieldsOf(image: string): readonly string[] {
-  const fields: string[] = []
-  let [start, isQuoted] = [1, false]
-  for (const { 0: mark, index } of image.matchAll(/[",]/g)) {
-    if (mark === '"') isQuoted = !isQuoted
-    else if (!isQuoted) {
-      fields.push(image.slice(start, index))
-      start = index + 1
-    }
-  }
-  return [...fields, image.slice(start, -1)]
 }

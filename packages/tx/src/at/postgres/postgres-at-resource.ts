@@ -154,11 +154,11 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   }
 
   /**
-   * Completes a rollback that found a dirty write: a row that another writer changed without its global lock.
+   * Completes a rollback that found a dirty write: another writer has overwritten a change without its global lock.
    * All other rows of the branch are restored.
    *
-   * `keep` leaves the rows as they are now. `restore` brings the old rows back, and destroys what was written
-   * since.
+   * `keep` leaves the rows as they are now. `restore` brings the old rows back whole, and destroys what was
+   * written since.
    */
   async resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> {
     await this.#undo(branch, dirtyRows)

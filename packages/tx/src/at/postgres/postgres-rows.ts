@@ -1,6 +1,7 @@
 import { jsonRows, type OwnStatements } from '../../local/postgres/postgres-client.ts'
 import { groupBy } from '../group-by.ts'
 import { type Image, type RowChange, rowsMax } from '../row-change.ts'
+import { fieldsOf } from './image-fields.ts'
 
 /** A column, with its name quoted where it needs that. */
 interface Column {
@@ -80,7 +81,10 @@ export class PostgresRows {
     this.#connection = connection
   }
 
-  /** Locks the rows of these changes, and returns their current images. */
+  /**
+   * Locks the rows of these changes, and returns their current images. A row that differs from its before image only
+   * in generated columns gets that image, because the image of a merged row has outdated values in those.
+   */
   async lock(changes: readonly UndoRecord[]): Promise<ReadonlyMap<UndoRecord, Image>> {
     const images = new Map<UndoRecord, Image>()
     for (const [table, own] of groupBy(changes, tableOf)) {
@@ -91,7 +95,14 @@ export class PostgresRows {
          ) found on true order by given.position`,
         [JSON.stringify(own.map(({ sample }) => sample))],
       )
-      for (const [at, change] of own.entries()) images.set(change, rows[at]?.['image'] ?? null)
+      const columns = await this.#columnsOf(table)
+      const hasGenerated = columns.some(({ isGenerated }) => isGenerated)
+      for (const [at, change] of own.entries()) {
+        const now = rows[at]?.['image'] ?? null
+        const isRestored =
+          hasGenerated && writable(now, columns) === writable(change.before, columns)
+        images.set(change, isRestored ? change.before : now)
+      }
     }
     return images
   }
@@ -192,6 +203,14 @@ function given(table: string, parameter: number): string {
     select position, image::${table} as r
     from json_array_elements_text($${parameter}::json) with ordinality given(image, position) offset 0
   ) given`
+}
+
+/** An image without its generated columns. */
+function writable(image: Image, columns: readonly Column[]): Image {
+  if (image === null) return null
+  return fieldsOf(image)
+    .filter((_, at) => columns[at]?.isGenerated === false)
+    .join()
 }
 
 function kindOf({ from, to }: RowWrite): Kind {

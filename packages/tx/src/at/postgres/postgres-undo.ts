@@ -16,6 +16,7 @@ import { type Image, type RowChange, rowOf } from '../row-change.ts'
 import type { AtRules } from '../rules.ts'
 import { dirtyWrite, undoWithChildren } from '../undo.ts'
 import { hiddenChildrenOf, touched } from './hidden-children.ts'
+import { mergedRecord, type Merges, mergesOf } from './merged-records.ts'
 import { PostgresRows, type RowWrite, type UndoRecord } from './postgres-rows.ts'
 
 /** The maximum number of passes over the rows. Each pass settles at least one level of a chain of foreign keys. */
@@ -29,8 +30,8 @@ const fewer = (count: number): number => count - Math.ceil(count / 32)
 
 type Images = ReadonlyMap<UndoRecord, Image>
 
-/** The class of SQLSTATE for a violated constraint. */
-const integrityViolation = '23'
+/** The classes of SQLSTATE for a value that cannot be computed, and for a violated constraint. */
+const rejectedRow = /^2[23]/
 
 /** Restores the rows of one branch, within a local transaction of the caller. */
 export class PostgresUndo {
@@ -45,7 +46,7 @@ export class PostgresUndo {
   /**
    * Undoes all changes of a branch. `records` has the latest first.
    *
-   * @throws {TxError} `dirty-write` if a row was changed without its global lock.
+   * @throws {TxError} `dirty-write` if somebody without the global lock has overwritten a change.
    */
   async undo(records: readonly UndoRecord[], rules: AtRules): Promise<void> {
     const inserted = netChanges(records).filter(
@@ -77,7 +78,49 @@ export class PostgresUndo {
     rules: AtRules,
     staying: ReadonlySet<string>,
   ): Promise<void> {
-    const images = new Map(await this.#rows.lock(netChanges(records)))
+    const images = await this.#rows.lock(netChanges(records))
+    const undoWith = (merges: Merges): Promise<void> =>
+      this.#undoRows(
+        records.map((record) => mergedRecord(record, merges)),
+        new Map(Array.from(images, ([change, now]) => [mergedRecord(change, merges), now])),
+        rules,
+        staying,
+      )
+    const merges = await mergesOf(this.#connection, records, images)
+    if (merges.size === 0) return await undoWith(merges)
+    const failure = await this.#attempt(async () => {
+      await undoWith(merges)
+      await this.#connection.query('set constraints all immediate; set constraints all deferred')
+    })
+    if (failure !== undefined) await undoWith(await this.#validMerges(merges, images))
+  }
+
+  /**
+   * A merged row has never existed, so it may violate a constraint across its columns, or refer to a row that the
+   * rollback deletes. This tries each merge, and leaves out those, whose rows then count as dirty.
+   */
+  async #validMerges(merges: Merges, images: Images): Promise<Merges> {
+    const valid = new Map(merges)
+    await this.#connection.query('savepoint lockstep_merges; set constraints all immediate')
+    for (const [change, now] of images) {
+      if (!merges.has(rowOf(change))) continue
+      const write = writeOf(mergedRecord(change, merges), now)
+      if ((await this.#attempt(() => this.#rows.write([write]))) !== undefined)
+        valid.delete(rowOf(change))
+    }
+    for (const child of await this.#rows.childrenOf(insertedRows(images)))
+      valid.delete(rowOf(child))
+    await this.#connection.query('rollback to lockstep_merges; release lockstep_merges')
+    return valid
+  }
+
+  /** Compares and restores whole rows. `images` has the current image for each row's net change. */
+  async #undoRows(
+    records: readonly UndoRecord[],
+    images: Map<UndoRecord, Image>,
+    rules: AtRules,
+    staying: ReadonlySet<string>,
+  ): Promise<void> {
     const kept = new Set<string>()
     for (const [change, now] of images) {
       const action = staying.has(rowOf(change)) ? 'keep' : rules.undo(change, now)
@@ -117,10 +160,7 @@ export class PostgresUndo {
     const dropped: UndoRecord[] = []
     for (;;) {
       const own = new Set(Array.from(images.keys(), rowOf))
-      const inserted = [...images].flatMap(([change, now]) =>
-        change.before === null && now !== null ? [{ ...change, sample: now }] : [],
-      )
-      const parents = (await this.#rows.childrenOf(inserted))
+      const parents = (await this.#rows.childrenOf(insertedRows(images)))
         .filter(
           (child) =>
             !own.has(rowOf(child)) && undoWithChildren(child.parent, child, rules) === 'keep',
@@ -206,7 +246,7 @@ export class PostgresUndo {
       return undefined
     } catch (error) {
       const { code } = error as { readonly code?: unknown }
-      if (code !== 'cannot-undo' && !String(code).startsWith(integrityViolation)) throw error
+      if (code !== 'cannot-undo' && !rejectedRow.test(String(code))) throw error
       await this.#connection.query('rollback to attempt; release attempt')
       return error as Error
     }
@@ -249,6 +289,13 @@ function endsOf(changes: readonly RowChange[]): Pick<RowChange, 'before' | 'afte
   const [before = unchanged] = [...balances].find(([, balance]) => balance > 0) ?? []
   const [after = unchanged] = [...balances].find(([, balance]) => balance < 0) ?? []
   return { before, after }
+}
+
+/** The branch's new rows that still exist, with their current images as samples. */
+function insertedRows(images: Images): readonly UndoRecord[] {
+  return [...images].flatMap(([change, now]) =>
+    change.before === null && now !== null ? [{ ...change, sample: now }] : [],
+  )
 }
 
 function writeOf({ table, before }: UndoRecord, now: Image): RowWrite {

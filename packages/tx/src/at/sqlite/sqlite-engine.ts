@@ -59,6 +59,7 @@ const statements: Omit<Engine, 'foreignKeysTo'> = {
   dialect: 'sqlite',
   branch,
   imageBytesMax: String(2 ** 25),
+  updateOrSkip: 'update or ignore',
   check: () => Promise.resolve(),
   outline,
   tableNames,
@@ -85,7 +86,7 @@ const statements: Omit<Engine, 'foreignKeysTo'> = {
   beginUndo: async (run) => {
     await run('pragma defer_foreign_keys = on')
     // A table with `on conflict replace` would destroy the row of another writer.
-    return (sql, values) => run(sql.replace(/^(?:insert|update)/, '$& or abort'), values)
+    return (sql, values) => run(sql.replace(/^(?:insert|update)(?! or )/, '$& or abort'), values)
   },
 }
 

@@ -113,7 +113,7 @@ export const lessons: AreaWords['experiments'] = {
         choices: { '100': '100', '105': '105', nobody: 'It cannot know' },
       },
       dirty: {
-        text: '{east} compares the row with its after image: 95 is not 90. It changes nothing, and refuses the rollback.',
+        text: '{east} compares the balance with its after image: 95 is not 90. It changes nothing, and refuses the rollback.',
       },
       verdict: {
         text: 'Nothing was overwritten, but the branch stays open until an operator resolves it.',
@@ -128,11 +128,11 @@ export const lessons: AreaWords['experiments'] = {
     },
     remember: [
       'A global lock stops only those who check it.',
-      'A rollback first compares the row with the after image.',
+      'A rollback first compares the columns that it changed with the after image.',
       'After a dirty write, an operator must decide.',
     ],
     differs:
-      'This run is the library’s AT, which has a PREPARE and no TC. Seata compares the after image in the same way.',
+      'This run is the library’s AT, which has a PREPARE and no TC. To undo an update, it compares the changed columns, and Seata the assigned ones.',
     elsewhere: ['Seata: `@GlobalLock` makes a local transaction check the global lock.'],
     topics: [{ name: 'dirty write', also: ['@GlobalLock'], step: 'deposit' }],
   },
@@ -141,7 +141,7 @@ export const lessons: AreaWords['experiments'] = {
     summary: 'A bank restores the before image blindly, and erases a deposit.',
     steps: {
       start: {
-        text: 'This run breaks a rule on purpose: a rollback may restore a row only if the row still equals its after image.',
+        text: 'This run breaks a rule on purpose: a rollback may restore a column only if it still equals its after image.',
       },
       deposit: {
         text: 'The coordinator has crashed. {c2} makes a deposit, and the balance at {east} goes from 90 to 95.',
@@ -162,15 +162,15 @@ export const lessons: AreaWords['experiments'] = {
         'The deposit meets the [row lock] of the local transaction, and fails. Nothing can be overwritten.',
       after: 'The deposit comes after the rollback, so nothing overwrites it.',
       checked:
-        '{east} finds that the row differs from its after image, and refuses the rollback. The deposit survives.',
+        '{east} finds that the balance differs from its after image, and refuses the rollback. The deposit survives.',
     },
     remember: [
-      'A before image is valid only while nobody else writes the row.',
+      'A before image is valid only while nobody else writes the same columns.',
       'Restoring it blindly loses the other update.',
       'The danger lasts from the local commit to phase two.',
     ],
     differs:
-      'This run is the library’s AT, which has a PREPARE and no TC. Seata compares the after image in the same way.',
+      'This run is the library’s AT, which has a PREPARE and no TC. To undo an update, it compares the changed columns, and Seata the assigned ones.',
     elsewhere: ['Seata: `client.undo.dataValidation` is this check, and is on by default.'],
     topics: [{ name: 'lost update', also: ['data validation'], step: 'undone' }],
   },

@@ -97,7 +97,7 @@ export const lessons: AreaWords['experiments'] = {
         answer: '恢复前镜像会抹掉那笔存款。镜像只记录值，不记录该用什么操作去修正。',
         choices: { '100': '100', '105': '105', nobody: '无法知道' },
       },
-      dirty: { text: '{east} 用后镜像校验当前数据：95 不等于 90。它不做任何修改，拒绝回滚。' },
+      dirty: { text: '{east} 用后镜像校验当前余额：95 不等于 90。它不做任何修改，拒绝回滚。' },
       verdict: { text: '没有数据被覆盖，但这个分支会一直挂着，直到人工处理。' },
     },
     knobs: { rule: { label: '回滚时', choices: ['直接恢复', '先校验后镜像'] } },
@@ -106,10 +106,11 @@ export const lessons: AreaWords['experiments'] = {
     },
     remember: [
       '全局锁只能挡住会检查它的写入。',
-      '回滚之前，先用后镜像校验当前数据。',
+      '回滚之前，先用后镜像校验本事务修改过的列。',
       '发生脏写之后，只能人工处理。',
     ],
-    differs: '这次运行用的是本库的 AT，它有 PREPARE 而没有 TC。Seata 比较后镜像的方式与此相同。',
+    differs:
+      '这次运行用的是本库的 AT，它有 PREPARE 而没有 TC。回滚更新时，本库校验值有变化的列，Seata 校验语句赋值的列。',
     elsewhere: ['Seata：`@GlobalLock` 让本地事务也检查全局锁。'],
     topics: [{ name: '脏写', also: ['@GlobalLock'], step: 'deposit' }],
   },
@@ -117,7 +118,9 @@ export const lessons: AreaWords['experiments'] = {
     title: '丢失更新：AT 回滚不校验后镜像',
     summary: '银行直接恢复前镜像，抹掉了一笔存款。',
     steps: {
-      start: { text: '这次运行故意破坏一条规则：只有当前数据仍等于后镜像，回滚才能恢复这一行。' },
+      start: {
+        text: '这次运行故意破坏一条规则：只有一列的当前值仍等于后镜像，回滚才能恢复这一列。',
+      },
       deposit: { text: '协调者已经崩溃。{c2} 存入一笔钱，{east} 的余额从 90 变成 95。' },
       undone: { text: '协调者重启并回滚。{east} 按 [undo log] 把余额恢复成 100。' },
       verdict: { text: '存入的 5 消失了，而且没有任何报错。' },
@@ -130,14 +133,15 @@ export const lessons: AreaWords['experiments'] = {
       before: '存款发生在转账之前，前镜像里已经包含了它。回滚不会丢失任何数据。',
       locked: '存款遇到本地事务的[行锁|row lock]而失败，也就没有数据会被覆盖。',
       after: '存款发生在回滚之后，不会被覆盖。',
-      checked: '{east} 发现当前的行与后镜像不一致，拒绝回滚。那笔存款得以保留。',
+      checked: '{east} 发现当前余额与后镜像不一致，拒绝回滚。那笔存款得以保留。',
     },
     remember: [
-      '只有没人再写这一行，前镜像才有效。',
+      '只有没人再写相同的列，前镜像才有效。',
       '盲目恢复会丢失别人的更新。',
       '危险期从本地提交持续到二阶段。',
     ],
-    differs: '这次运行用的是本库的 AT，它有 PREPARE 而没有 TC。Seata 比较后镜像的方式与此相同。',
+    differs:
+      '这次运行用的是本库的 AT，它有 PREPARE 而没有 TC。回滚更新时，本库校验值有变化的列，Seata 校验语句赋值的列。',
     elsewhere: ['Seata：`client.undo.dataValidation` 就是这项校验，默认开启。'],
     topics: [{ name: '丢失更新', also: ['回滚覆盖', '镜像校验'], step: 'undone' }],
   },
