@@ -6,6 +6,7 @@ import { connectionStateHolds } from './connection-state-cases.ts'
 import type { LivingDatabase } from './living-database.ts'
 import { migrationsHold } from './migration-cases.ts'
 import { otherWritersHold } from './other-writer-cases.ts'
+import { swapsHold } from './swap-cases.ts'
 import { undecidedChangesHold } from './undecided-cases.ts'
 
 const client = new DatabaseSync(':memory:')
@@ -25,6 +26,7 @@ const database: LivingDatabase = {
 undecidedChangesHold(database, 'all')
 migrationsHold(database)
 otherWritersHold(database)
+swapsHold(database)
 connectionStateHolds(database)
 
 test.each([[['missing']], [['lockstep_change']], ['bill']])(

@@ -23,6 +23,7 @@ import { Catalog } from './catalog.ts'
 import type { Engine, Execute, Table } from './engine.ts'
 import { createLayouts, hasLayouts, storeLayout } from './layouts.ts'
 import { undoRecords } from './literal-undo.ts'
+import { dropFormerTriggers } from './renamed-tables.ts'
 import { dropTriggers, installTriggers, isRecorded } from './triggers.ts'
 import { undoRecordsOf } from './undo-records.ts'
 import { notEnabledHandlers } from './unlisted-tables.ts'
@@ -68,7 +69,8 @@ export class AutocommitResource<Session> implements Resource<Session> {
   /**
    * Installs the triggers on the named tables, or without a list on all. Other tables stay as they are. Run this
    * after each migration. Several processes may do so at once, also while transactions run. If everything is up to
-   * date, it changes no trigger and needs no right to create tables.
+   * date, it changes no trigger and needs no right to create tables. After a copy-and-swap migration, it also
+   * removes the triggers that the old table has kept.
    *
    * Returns the reasons why some changes will be refused, such as `note has no primary key`.
    *
@@ -230,11 +232,13 @@ export class AutocommitResource<Session> implements Resource<Session> {
         const tables = await engine.tables(run, all)
         const found = new Set(tables.map(({ name }) => name.toLowerCase()))
         const missing = names?.find((name) => ownTable.test(name) || !found.has(name.toLowerCase()))
-        if (missing === undefined) return await work(run, tables)
-        throw new TxError(
-          'invalid-option',
-          `the application has no table ${missing} in this database`,
-        )
+        if (missing !== undefined)
+          throw new TxError(
+            'invalid-option',
+            `the application has no table ${missing} in this database`,
+          )
+        await dropFormerTriggers(engine, run, tables)
+        return await work(run, tables)
       }, longWorkMs)
     } catch (cause) {
       const remedy = engine.remedyFor?.(cause)

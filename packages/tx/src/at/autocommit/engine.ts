@@ -114,6 +114,8 @@ export interface Engine {
   readonly imageBytesMax: string
   /** The keywords of an update that skips a row which would violate a constraint. */
   readonly updateOrSkip: string
+  /** A query for the `name`, `relation` and `body` of each trigger in the database. */
+  readonly allTriggers: string
   /** Rejects if the server is too old. */
   check(): Promise<void>
   outline(run: Statement): Promise<Outline>
@@ -131,6 +133,8 @@ export interface Engine {
   keysVersion(run: Statement): Promise<string>
   /** Keeps migrations of a table out until the local transaction ends. The name is quoted. */
   lockSchema?(run: Statement, table: string): Promise<unknown>
+  /** Drops a trigger if it is still on this table. Only for a server whose DDL is not transactional. */
+  dropTriggerOn?(run: Statement, table: string, name: string): Promise<void>
   /** What to do if a change of triggers has failed for a missing right. `undefined` for every other error. */
   remedyFor?(error: unknown): string | undefined
   /** Drops the cache of `tables`, because the schema may have changed. */

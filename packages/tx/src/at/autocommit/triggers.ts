@@ -11,7 +11,8 @@ interface Trigger {
 }
 
 const refusalMark = 'cannot undo: '
-const isOurs = (name: string): boolean => name.startsWith('lockstep_')
+const dropText = (name: string): string => `drop trigger if exists ${quoted(name)}`
+export const isOurs = (name: string): boolean => name.startsWith('lockstep_')
 
 /**
  * Installs triggers for each table's current columns. Returns why some changes will be refused.
@@ -25,16 +26,15 @@ export async function installTriggers(
   run: Statement,
   tables: readonly Table[],
 ): Promise<readonly string[]> {
-  const current = [
-    ...tables.flatMap((table) => guardsOf(engine, table)),
-    ...tables.flatMap((table) => triggersOf(engine, table)),
-  ]
-  const present = new Set(tables.flatMap(({ triggers }) => triggers.filter(isOurs)))
-  const names = new Set(current.map(({ name }) => name))
-  for (const { name, definition } of current)
-    if (!present.has(name)) await run(`create trigger if not exists ${name} ${definition}`)
-  for (const name of present)
-    if (!names.has(name)) await run(`drop trigger if exists ${quoted(name)}`)
+  for (const kindOf of [guardsOf, triggersOf])
+    for (const table of tables)
+      for (const { name, definition } of kindOf(engine, table))
+        if (!table.triggers.includes(name))
+          await run(`create trigger if not exists ${name} ${definition}`)
+  const wanted = new Set(tables.flatMap((table) => triggerNamesOf(engine, table)))
+  for (const table of tables)
+    for (const name of table.triggers)
+      if (isOurs(name) && !wanted.has(name)) await dropTrigger(engine, run, table, name)
   const reasons = tables.flatMap((table) =>
     events.flatMap((event) => refusalOf(table, event) ?? []),
   )
@@ -53,7 +53,33 @@ export async function dropTriggers(
   const names = [...table.triggers.filter(isOurs), ...(which === 'recording' ? expected : [])]
   for (const name of new Set(names))
     if (which === 'all' || !name.startsWith('lockstep_guard_'))
-      await run(`drop trigger if exists ${quoted(name)}`)
+      await dropTrigger(engine, run, table, name)
+}
+
+/** Drops a trigger of a renamed table. Another process may have given its name to a trigger of the new table. */
+export async function dropMovedTrigger(
+  engine: Engine,
+  run: Statement,
+  table: Table,
+  name: string,
+): Promise<void> {
+  await (engine.dropTriggerOn?.(run, table.name, name) ?? run(dropText(name)))
+}
+
+/** A guard's name depends on the table's, so a table with its own guards was not renamed. */
+async function dropTrigger(
+  engine: Engine,
+  run: Statement,
+  table: Table,
+  name: string,
+): Promise<void> {
+  const mayHaveMoved = table.triggers.includes(name) && !isGuarded(engine, table)
+  await (mayHaveMoved ? dropMovedTrigger(engine, run, table, name) : run(dropText(name)))
+}
+
+/** The names of the triggers that a table has once it is enabled. */
+export function triggerNamesOf(engine: Engine, table: Table): readonly string[] {
+  return [...guardsOf(engine, table), ...triggersOf(engine, table)].map(({ name }) => name)
 }
 
 /** Whether the other modes respect the table's global locks. */

@@ -4,6 +4,7 @@ import { writeRecordingBody } from '../../local/mysql/global-locks.ts'
 import { leaveTraces } from '../../local/mysql/rollback-traces.ts'
 import type { Statement } from '../../local/port.ts'
 import type { Engine, Outline } from '../autocommit/engine.ts'
+import { dropTriggerOn } from './moved-triggers.ts'
 import { namesOf } from './names.ts'
 import { readDefinitions } from './other-databases.ts'
 import { remedyFor } from './rights.ts'
@@ -75,6 +76,9 @@ const statements: Omit<Engine, 'check' | 'tables' | 'columns' | 'foreignKeysTo'>
   remedyFor,
   imageBytesMax: '@@max_allowed_packet * 15 div 16',
   updateOrSkip: 'update ignore',
+  allTriggers: `select trigger_name as name, event_object_table as relation, action_statement as body
+    from information_schema.triggers where event_object_schema = database()`,
+  dropTriggerOn,
   outline,
   tableNames,
   hasTable,

@@ -58,6 +58,11 @@ export async function tableNames(run: Statement): Promise<readonly string[]> {
   return rows.map(({ name }) => String(name))
 }
 
+export async function triggerNames(run: Statement, table: string): Promise<readonly string[]> {
+  const rows = await run(`select trigger_name as name from ${triggers} ?`, [table])
+  return rows.map(({ name }) => String(name))
+}
+
 /** Within a transaction, MariaDB skips a table that DDL has locked. It lists its name all the same. */
 export async function hasTable(run: Statement, name: string): Promise<boolean> {
   if ((await run(`select 1 from ${tables} and table_name = ?`, [name])).length > 0) return true
@@ -130,14 +135,14 @@ export class MysqlTables {
   async #table(run: Statement, name: string, isPlain: boolean, cascades: Rows): Promise<Table> {
     const product = await this.#product()
     // In this order, `enable` cannot take the triggers for newer columns for outdated ones.
-    const present = await run(`select trigger_name as name from ${triggers} ?`, [name])
+    const present = await triggerNames(run, name)
     const all = await this.#columnRows(run, name)
     const childBy = (rule: string): string | undefined =>
       cascades.filter((row) => Number(row[rule]) === 1).map((row) => String(row['name']))[0]
     return {
       name,
       columns: storedColumns(product, all),
-      triggers: present.map((one) => String(one['name'])),
+      triggers: present,
       automaticColumns: automaticNames(all),
       cascadesIf: (event, isKeyChanged) => {
         if (childBy(`on_${event}`) !== undefined) return 'true'

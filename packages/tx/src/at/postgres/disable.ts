@@ -1,6 +1,7 @@
 import type { SqlDriver } from '@lockstep/drivers'
 import { drain } from '../drain.ts'
 import { triggerName } from './schema.ts'
+import { followSwapsOfTables } from './swapped-tables.ts'
 
 const named = 'json_array_elements_text($1::json) name'
 const enabled = `select name::regclass::text as name from ${named}
@@ -13,6 +14,11 @@ export async function disableTables(driver: SqlDriver, tables: readonly string[]
   const values = [JSON.stringify(tables)]
   const { rows } = await driver.query(enabled, values)
   if (rows.length === 0) return
+  // The comment that reveals a swap goes with its trigger.
+  await followSwapsOfTables(
+    driver,
+    rows.map(({ name }) => String(name)),
+  )
   const drop = async (...suffixes: readonly string[]): Promise<void> => {
     for (const { name } of rows)
       await driver.create(

@@ -12,6 +12,7 @@ import {
   triggerName,
   withImageSettings,
 } from './schema.ts'
+import { followSwapsOfTables, storeNames } from './swapped-tables.ts'
 
 /** A table's catalog metadata. Names are quoted. */
 interface TableMetadata {
@@ -140,11 +141,13 @@ async function install(driver: SqlDriver, tables: readonly string[]): Promise<vo
     const refusal = refusalOf(table, names)
     if (refusal !== undefined) throw new TxError('cannot-undo', refusal)
   }
+  await followSwapsOfTables(driver, names)
   // A table at a time, because a transaction that holds one and waits for the next would block both.
   for (const table of metadata) {
     for (const one of [routineOf(table), guardOf(table)]) await replaceFunctions(driver, one)
     if (!table.isReady) await driver.create(triggersText(table))
   }
+  await storeNames(driver, names)
 }
 
 /** For a role that does not own the functions, it is enough that they are up to date. */

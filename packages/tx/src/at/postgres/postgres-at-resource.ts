@@ -29,6 +29,7 @@ import { fittedRecordsOf } from './fitted-records.ts'
 import { PostgresAtBranch, savepoint } from './postgres-at-branch.ts'
 import { PostgresUndo } from './postgres-undo.ts'
 import { imageSettings, triggerName } from './schema.ts'
+import { followSwapsOfBranch } from './swapped-tables.ts'
 
 /** A rollback waits this long for the local transactions of others. Then recovery retries. */
 const undoTimeoutMs: Milliseconds = 10_000
@@ -210,6 +211,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     }
     try {
       await own.query('select lockstep.begin_undo($1)', [id])
+      await followSwapsOfBranch(own, id, dirtyRows === 'keep')
       await new PostgresUndo(own).undo(await fittedRecordsOf(own, id, dirtyRows === 'keep'), rules)
       await own.query(replaceWithTraces, [id])
       await local.end('commit', 'COMMIT')

@@ -60,6 +60,8 @@ const statements: Omit<Engine, 'foreignKeysTo'> = {
   branch,
   imageBytesMax: String(2 ** 25),
   updateOrSkip: 'update or ignore',
+  allTriggers:
+    "select name, tbl_name as relation, sql as body from sqlite_schema where type = 'trigger'",
   check: () => Promise.resolve(),
   outline,
   tableNames,
