@@ -235,6 +235,31 @@ describe('retries', () => {
     await expect(place('instance')).rejects.toThrow('instance of ResponseEntity')
   })
 
+  test('a key belongs to one service and one method, which a stored name follows through a renaming', async () => {
+    let calls = 0
+    const start = async (service: string, name?: string) => {
+      class Till {
+        async pay(_key: string) {
+          return ++calls
+        }
+        async refund(_key: string) {
+          return ++calls
+        }
+      }
+      const key = (given: string) => given
+      if (name === undefined) idempotent.on(Till, 'pay', { key })
+      idempotent.on(Till, 'refund', { key, ...(name && { name }) })
+      const options = { name: service, idempotency: {} }
+      return (await oneService(database, 'local', [component(Till)], options)).context.getBean(Till)
+    }
+    const till = await start('east')
+    for (let attempt = 0; attempt < 2; attempt++)
+      expect([await till.pay('k1'), await till.refund('k1')]).toEqual([1, 2])
+    expect(await (await start('west')).pay('k1')).toBe(3)
+    expect(await (await start('east', 'pay')).refund('k1')).toBe(1)
+    expect(await (await start('east', 'payk')).refund('1')).toBe(4)
+  })
+
   test('what could have no effect is refused', async () => {
     class Orders {
       async place() {}

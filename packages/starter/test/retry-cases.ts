@@ -98,13 +98,15 @@ export function retriesHold(database: () => ServiceDatabase) {
     await expect(shop.till.pay('k', 31)).rejects.toThrow('other arguments')
     for (const key of ['', undefined])
       await expect(shop.till.pay(key as never)).rejects.toMatchObject({ kind: 'invalid' })
+    // The key is now a minute short of its limit.
+    await shop.update('update starter_idempotency set created = created - 3540')
     await keys.removeOlderThan(3_600_000)
     expect(await shop.till.pay('k', 30)).toMatchObject({ id: 1n })
     const old = Array.from({ length: 600 }, (_, n) => `('a${n}', 'f', null, 1, 0)`)
     await shop.update(
       `insert into starter_idempotency (id, fingerprint, undecided, calls, created) values ${old.join()}, ('b', 'f', 't', 1, 0)`,
     )
-    await shop.update('update starter_idempotency set created = created - 3602')
+    await shop.update('update starter_idempotency set created = created - 62')
     await keys.removeOlderThan(3_600_000)
     expect((await sqlDriver(database()).query('select id from starter_idempotency')).rows).toEqual([
       { id: 'b' },

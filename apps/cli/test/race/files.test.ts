@@ -36,6 +36,23 @@ test.for([
   ['of a later release', JSON.stringify({ ...version1, version: 2 }), /later Lockstep/],
   ['with an unknown fault', failureText(requests, [{ ...plan[0], fault: 'x' }]), /plan\.0\.fault/],
   ['of other requests', failureText(['GET /'], plan), /other requests \(GET \/\)/],
+  [
+    'with another first request',
+    failureText(requests.with(0, 'PUT /buy/1'), plan),
+    /other requests/,
+  ],
+  [
+    'with another last request',
+    failureText(requests.with(1, 'POST /buy/3'), plan),
+    /other requests/,
+  ],
+  [
+    'with the requests in another order',
+    failureText(requests.toReversed(), plan),
+    /other requests/,
+  ],
+  ['with a request less', failureText(requests.slice(0, 1), plan), /other requests/],
+  ['with a request more', failureText([...requests, requests[0]], plan), /other requests/],
   ['that is too large', failureText(requests, plan) + ' '.repeat(1 << 20), /more than 1 MiB/],
 ])('a failure file %s is refused', async ([, text, message]) => {
   await expect(read(text)).rejects.toMatchObject({

@@ -15,6 +15,7 @@ import {
   type TrialOptions,
   unexplainedErrorsOf,
 } from './trial.ts'
+import { verdictOf } from './verdict.ts'
 
 /** How often a plan is run, until a run follows it without having to learn something. */
 const attemptsMax = 4
@@ -244,7 +245,7 @@ export class Search {
     const leftPlan = this.#counts.leftPlan + Number(this.isOutdated)
     if (leftPlan > 0) doubts.push({ code: 'left-plan', detail: `${leftPlan}` })
     return {
-      verdict: this.#isViolated ? 'violated' : doubts.length > 0 ? 'undecided' : 'nothing-found',
+      verdict: verdictOf(this.#isViolated, doubts),
       isReplay: this.#options.replay !== undefined,
       requests: settings.requests.map(lineOf),
       invariant: settings.invariant,
