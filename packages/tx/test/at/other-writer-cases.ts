@@ -86,18 +86,16 @@ function anyUpdatesHold(database: LivingDatabase): void {
       const dirty = [1, 2].filter((id) =>
         columnsOf(own, id).some((one) => columnsOf(foreign, id).includes(one)),
       )
-      if (dirty.length === 0) await branch.end('rollback')
-      else {
-        await expect(branch.end('rollback')).rejects.toMatchObject(dirtyWrite)
-        expect(await snapshot()).toEqual(last)
-        await at.resolve(branch.id, choice)
-      }
-      for (const [index, now] of (await snapshot()).entries()) {
-        if (dirty.includes(index + 1))
-          expect(now).toEqual((choice === 'keep' ? last : first)[index])
-        else if (columnsOf(foreign, index + 1).length === 0) expect(now).toEqual(first[index])
-        else expect(now.time).toEqual(last[index]?.time)
-      }
+      const outcome = await branch
+        .end('rollback')
+        .catch(async ({ code }) => [code, await snapshot()])
+      expect(outcome).toEqual(dirty.length === 0 ? 'rolled-back' : ['dirty-write', last])
+      await at.resolve(branch.id, choice)
+      const expected = [1, 2].map((id, index) => {
+        if (dirty.includes(id)) return (choice === 'keep' ? last : first)[index]
+        return columnsOf(foreign, id).length === 0 ? first[index] : { time: last[index]?.time }
+      })
+      expect(await snapshot()).toMatchObject(expected)
       await other(...dirty.map((id) => `delete from % where id = ${id}`))
       await expectSame()
       expect(await at.prepared(branch.id)).toEqual([])
@@ -208,34 +206,53 @@ function mergesHold(database: LivingDatabase): void {
     await end('rollback')
     await expectSame()
   })
+}
 
-  // PostgreSQL keeps a row locked until the branch votes.
-  if (dialect !== 'postgres')
-    test.each([sell, 'delete from %'])(
-      "the other writer may come before the branch's '%s'",
-      async (last) => {
-        const { hold, expectSame } = await articles(database)
-        await (await hold(sell, `!${rename}`, last)).end('rollback')
-        await expectSame()
-      },
+/** Not for PostgreSQL, which keeps a row locked until the branch votes. */
+function interleavingsHold(database: LivingDatabase): void {
+  test.each([sell, 'delete from %'])(
+    "the other writer may come before the branch's '%s'",
+    async (last) => {
+      const { hold, expectSame } = await articles(database)
+      await (await hold(sell, `!${rename}`, last)).end('rollback')
+      await expectSame()
+    },
+  )
+}
+
+/** Not for MySQL, where AT refuses cascades. */
+function cascadesHold(database: LivingDatabase): void {
+  test('a child that a cascade has changed is merged', async () => {
+    const { table, hold, plain } = await articles(database)
+    await plain(
+      'create table %_part (id int primary key, n int, up int references % (id) on delete set null)',
+      'insert into %_part values (1, 0, 1)',
     )
-
-  if (dialect !== 'mysql')
-    test('a child that a cascade has changed is merged', async () => {
-      const { table, hold, plain } = await articles(database)
-      await plain(
-        'create table %_part (id int primary key, n int, up int references % (id) on delete set null)',
-        'insert into %_part values (1, 0, 1)',
-      )
-      await database.enable([table, `${table}_part`])
-      const { end } = await hold('delete from %')
-      await plain('update %_part set n = 5')
-      await end('rollback')
-      expect(await plain('select n, up from %_part')).toEqual([{ n: 5, up: 1 }])
-    })
+    await database.enable([table, `${table}_part`])
+    const { end } = await hold('delete from %')
+    await plain('update %_part set n = 5')
+    await end('rollback')
+    expect(await plain('select n, up from %_part')).toEqual([{ n: 5, up: 1 }])
+  })
 }
 
 function postgresTriggersHold(database: LivingDatabase): void {
+  test('the extension moddatetime keeps an automatic column, also in many rows', async () => {
+    const { hold, plain, other, expectSame } = await articles(database)
+    await plain(
+      'create extension moddatetime',
+      triggerWith('null', 'update_time').replace(
+        'execute function %_touch',
+        'execute function moddatetime',
+      ),
+    )
+    await other('insert into % (id, n) select id, id from generate_series(3, 1000) id')
+    const { end } = await hold('update % set n = n - 1')
+    await other(rename)
+    await end('rollback')
+    await expectSame()
+  })
+
   const byArgument = 'new := json_populate_record(new, json_build_object(tg_argv[0], now()))'
   test.each([
     ['/* ; new.n := 1 */ new."update_time" := clock_timestamp()', '', {}],
@@ -275,5 +292,7 @@ export function otherWritersHold(database: LivingDatabase): void {
     conflictsHold(database)
     mergesHold(database)
     if (database.dialect === 'postgres') postgresTriggersHold(database)
+    else interleavingsHold(database)
+    if (database.dialect !== 'mysql') cascadesHold(database)
   })
 }
