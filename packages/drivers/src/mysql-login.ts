@@ -30,3 +30,18 @@ export function allowKeyRetrievalOnLoopback<Pool extends object>(pool: Pool, url
     Object.assign(config, { allowPublicKeyRetrieval: true })
   return pool
 }
+
+const remedy =
+  "add ?ssl={} to MySQL's URL for TLS, or ?allowPublicKeyRetrieval=true on a network that you trust. "
+
+/** Rethrows an error of `mysql2`. A refused key retrieval keeps its code, and also says what to put into the URL. */
+export function rethrowWithLoginRemedy(error: unknown): never {
+  const isRefused =
+    error instanceof Error && Reflect.get(error, 'code') === 'PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED'
+  if (isRefused && !error.message.startsWith(remedy)) {
+    const { message, stack = message } = error
+    error.message = remedy + message
+    error.stack = stack.replace(message, error.message)
+  }
+  throw error
+}

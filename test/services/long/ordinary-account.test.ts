@@ -150,6 +150,27 @@ describe.skipIf(!hasServer('mariadb') || !hasServer('redis'))(
       },
     )
 
+    test("says what to put into the URL of the user's own pool, and that works", async () => {
+      const code = `const pool = require('mysql2/promise').createPool(process.argv[1])
+    require('@lockstep/drivers').sqlDriver(pool).query('select 1')
+      .then(() => 'logged in', String).then(console.log).finally(() => pool.end())`
+      const logIn = (query: string): Promise<string> =>
+        project.run(machineNode, '-e', code, urlOf(`shop_tools${query}`))
+      expect(await logIn('')).toContain(usesMysql ? '?allowPublicKeyRetrieval=true' : 'logged in')
+      expect(await logIn('?allowPublicKeyRetrieval=true')).toBe('logged in')
+    })
+
+    test('honours a URL that forbids key retrieval, and says what to put into it', async () => {
+      const url = urlOf('shop_tools?allowPublicKeyRetrieval=false')
+      const status = [lockstep, 'tx', 'status', '--database', `stock=${url}`]
+      const ids = [lockstep, 'id', 'serve', '--port', '0', '--database', url]
+      // MariaDB's login needs no key.
+      for (const command of usesMysql ? [status, ids, shopOn(url)] : [status])
+        expect(await project.run(machineNode, ...command).catch(String)).toContain(
+          usesMysql ? '?allowPublicKeyRetrieval=true' : 'Nothing waits',
+        )
+    })
+
     test('prints the grants that another account lacks, and sells with them', async () => {
       await asRoot("create user owner identified by 'secret'\ngrant all on my_sale.* to owner")
       const command = shopOn(urlOf('my_sale', 'owner:secret'))

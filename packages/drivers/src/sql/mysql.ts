@@ -1,5 +1,6 @@
 import { checkOptions, option } from '@lockstep/process/async'
 import { hasMethods } from '../methods.ts'
+import { rethrowWithLoginRemedy } from '../mysql-login.ts'
 import { mysqlRisks } from '../server-risks.ts'
 import { type Autocommit, type Probe, type SqlAdapter, statementsOnly } from './adapter.ts'
 import { driverFor } from './common-driver.ts'
@@ -98,7 +99,7 @@ function adapterOf(given: MysqlPool | MysqlCallbackPool | MysqlClient): SqlAdapt
     return { direct, probe, autocommit, source: { type: 'single', client, isInTransaction } }
   }
   const connect = async (): Promise<SqlConnection<MysqlClient>> => {
-    const pooled = await client.getConnection()
+    const pooled = await Promise.resolve(client.getConnection()).catch(rethrowWithLoginRemedy)
     const release = (isBroken: boolean): void => (isBroken ? pooled.destroy() : pooled.release())
     return connectionOf(runnerOf(pooled, known), pooled, release)
   }
@@ -174,7 +175,9 @@ function probeOf(onServer: (server: SqlServer | undefined) => void): SqlAdapter<
 
 function autocommitOf(client: MysqlClient): Autocommit {
   return async (sql, values = []) => {
-    const reply = await client.query(sql, values.map(safeValue) as string[])
+    const reply = await Promise.resolve(client.query(sql, values.map(safeValue) as string[])).catch(
+      rethrowWithLoginRemedy,
+    )
     return { result: asText(plainResult(reply)), isCommitted: !leavesTransaction(reply) }
   }
 }
@@ -223,7 +226,9 @@ function runnerOf(client: MysqlClient, known: Known): SqlRunner {
     values: readonly unknown[],
   ): Promise<MysqlReply> => {
     if (pending !== undefined) await pending
-    const reply = await client.query(statement, [...values] as string[])
+    const reply = await Promise.resolve(client.query(statement, [...values] as string[])).catch(
+      rethrowWithLoginRemedy,
+    )
     known.bitColumns.note(sql)
     return reply
   }
