@@ -151,7 +151,7 @@ async function openSnowflake(
 }
 
 async function openSegments(
-  { tag, serverCheck }: ServeOptions,
+  { tag, serverCheck, database: url }: ServeOptions,
   database: IdDatabase['database'],
   metrics: IdMetrics,
 ): Promise<LeafSegments> {
@@ -160,14 +160,26 @@ async function openSegments(
     ...(serverCheck !== undefined && { checksServer: serverCheck }),
   })
   for (const { name, step } of tag) await store.create(name, { step })
-  try {
-    return await LeafSegments.open({ store, observer: metrics.observer('segment') })
-  } catch (error) {
-    if (!(error instanceof IdError && error.code === 'no-such-sequence')) throw error
-    throw new UsageError(
-      'The database has no tags yet. Make one with --tag, such as --tag orders:1000.',
-    )
+  const noTags = 'The database has no tags yet. Make one with --tag, such as --tag orders:1000.'
+  let hasTable = false
+  const readTags = async (): Promise<ReadonlyMap<string, number>> => {
+    try {
+      const found = await store.tags()
+      hasTable = true
+      return found
+    } catch (error) {
+      if (hasTable || !(error instanceof IdError && error.code === 'no-such-sequence')) throw error
+      // A wrong path or folder gives a new SQLite file, which knows no other service's worker id.
+      if (url.startsWith('sqlite:')) throw new UsageError(noTags)
+      return new Map()
+    }
   }
+  const segments = await LeafSegments.open({
+    store: { tags: readTags, load: (...request) => store.load(...request) },
+    observer: metrics.observer('segment'),
+  })
+  if (!hasTable) printDiagnostic(`${noTags} Until then, only Snowflake ids are served.`)
+  return segments
 }
 
 async function leasesIn(

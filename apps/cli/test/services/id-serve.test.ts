@@ -33,6 +33,20 @@ describe('lockstep id serve', () => {
     })
   })
 
+  test.skipIf(!hasServer('postgres'))(
+    'serves Snowflake ids from a server without tags',
+    async () => {
+      const server = await startServer('postgres')
+      onTestFinished(() => server.stop())
+      const command = startLockstep(['id', 'serve', '--database', server.url, '--port', '0'])
+      const [, url = ''] = /at (\S+)/.exec(await command.line('ids are at ')) ?? []
+      const ids = await idsOf(`${url}snowflake/orders?n=2`)
+      command.child.kill('SIGTERM')
+      expect(ids).toHaveLength(2)
+      expect((await command.finished).stderr).toContain('--tag orders:1000')
+    },
+  )
+
   test('spreads the ids of quiet times over shards', async () => {
     await inDirectory(async (directory) => {
       const database = `sqlite:${join(directory, 'ids.db')}`
