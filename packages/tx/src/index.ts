@@ -1,5 +1,5 @@
 export type { AutocommitResource } from './at/autocommit/autocommit-resource.ts'
-export type { AtOptions } from './local/lock-wait.ts'
+export type { AtOptions, GlobalLockOptions } from './local/lock-wait.ts'
 export { mysqlAtResource } from './at/mysql/mysql-at-resource.ts'
 export { PostgresAtResource } from './at/postgres/postgres-at-resource.ts'
 export { sqliteAtResource } from './at/sqlite/sqlite-at-resource.ts'

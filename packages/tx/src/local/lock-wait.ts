@@ -1,11 +1,24 @@
 import { type Clock, type Milliseconds, systemClock } from '@lockstep/process'
-import { backoffMs, type BackoffOptions, messageOf } from '@lockstep/process/async'
+import { backoffMs, type BackoffOptions, messageOf, option } from '@lockstep/process/async'
 import { jitterOf } from '../core/jitter.ts'
 import { clockRule, anyDuration, checkTxOptions } from '../core/options.ts'
 import { TxError } from '../core/tx-error.ts'
 
+/** Options of everything that respects AT's global locks. */
+export interface GlobalLockOptions {
+  /**
+   * For which undecided changes of AT a write or locking read waits.
+   *
+   * - `conditions` (default): for every row on which its result may depend. If a condition cannot be tested, that
+   *   includes rows which it does not need.
+   * - `keys`: for the rows that it changes or locks, as in Seata. A statement on one table that finds nothing also
+   *   waits for a row that it would have matched. Any other may act on a change that is rolled back later.
+   */
+  readonly globalLockCheck?: 'conditions' | 'keys' | undefined
+}
+
 /** Options of an AT resource. */
-export interface AtOptions {
+export interface AtOptions extends GlobalLockOptions {
   /** How long a statement waits for a row that another transaction has changed. Default: 1 s. */
   readonly lockWaitMs?: Milliseconds
   readonly clock?: Clock
@@ -13,9 +26,24 @@ export interface AtOptions {
 
 export const defaultLockWaitMs: Milliseconds = 1_000
 
+const globalLockCheck = option.oneOf('conditions', 'keys')
+
+/**
+ * Returns the choice among the options.
+ *
+ * @throws {TxError} `invalid-option`.
+ */
+export function parseGlobalLockCheck(
+  options: GlobalLockOptions | undefined,
+): GlobalLockOptions['globalLockCheck'] {
+  // As the callback of `map`, a function gets an index in the place of its options.
+  if (typeof options === 'object') checkTxOptions(options, { globalLockCheck })
+  return options?.globalLockCheck
+}
+
 /** @throws {TxError} `invalid-option`. */
 export function checkAtOptions(options: AtOptions): void {
-  checkTxOptions(options, { lockWaitMs: anyDuration, clock: clockRule })
+  checkTxOptions(options, { lockWaitMs: anyDuration, clock: clockRule, globalLockCheck })
 }
 
 /** A retryable statement. */
@@ -32,6 +60,18 @@ export function isRowLocked(error: unknown): boolean {
   return error instanceof TxError && error.code === 'row-locked'
 }
 
+/** A statement would have to run again, but a rollback has not undone all its effects. */
+export class NotRepeatableError extends TxError {
+  readonly effect: string
+
+  /** `cause` is the failure of the last attempt. */
+  constructor(effect: string, cause?: unknown) {
+    const text = `the statement cannot be repeated, because no rollback undoes ${effect}`
+    super('row-locked', cause === undefined ? text : `${text}: ${messageOf(cause)}`, { cause })
+    this.effect = effect
+  }
+}
+
 /** The first pause is short: most locks belong to a transaction that has committed, and cleans up now. */
 const backoff: BackoffOptions = { firstMs: 1, longestMs: 100 }
 
@@ -45,17 +85,24 @@ export async function whenUnlocked<Value>(
   { clock = systemClock, lockWaitMs = defaultLockWaitMs }: AtOptions,
 ): Promise<Value> {
   const until = clock.elapsed() + lockWaitMs
-  for (let pauses = 0; ; pauses++) {
-    try {
-      return await attempt.run()
-    } catch (cause) {
-      if (!attempt.isLocked(cause)) throw cause
+  let last: unknown
+  try {
+    for (let pauses = 0; ; pauses++) {
+      try {
+        return await attempt.run()
+      } catch (cause) {
+        if (!attempt.isLocked(cause) || cause instanceof NotRepeatableError) throw cause
+        last = cause
+      }
       if (clock.elapsed() >= until) {
-        const text = `gave up after ${lockWaitMs} ms: ${messageOf(cause)}`
-        throw new TxError('row-locked', text, { cause })
+        const text = `gave up after ${lockWaitMs} ms: ${messageOf(last)}`
+        throw new TxError('row-locked', text, { cause: last })
       }
       await attempt.undo?.()
       await clock.sleep(backoffMs(backoff, pauses, jitterOf(clock)))
     }
+  } catch (error) {
+    const lacksCause = error instanceof NotRepeatableError && error.cause === undefined
+    throw lacksCause ? new NotRepeatableError(error.effect, last) : error
   }
 }

@@ -42,6 +42,8 @@ export interface LocalUse {
   readonly isAt?: boolean
   /** That branch. @internal */
   readonly reader?: Reader
+  /** The choice of another mode. @internal */
+  readonly globalLockCheck?: Reader['globalLockCheck']
   /** Set if the transaction must run on the connection of earlier ones. @internal */
   readonly kept?: KeptConnection | undefined
 }
@@ -105,6 +107,18 @@ export async function createIn(
       const text = `this account can neither create ${table} nor read it. Make this call once with an account that may create tables, and grant this one SELECT, INSERT, UPDATE and DELETE on ${table}`
       throw new TxError('invalid-option', text, { cause })
     })
+  }
+}
+
+/** Creates a table unless it exists, or the account may not. */
+export async function createIfPermitted(
+  database: SqlDatabase<unknown>,
+  sql: string,
+): Promise<void> {
+  try {
+    await (database.create?.(sql) ?? database.transaction(createMs, (_, run) => run(sql)))
+  } catch (error) {
+    if (!isPermissionDenied(error)) throw error
   }
 }
 

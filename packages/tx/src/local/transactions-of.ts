@@ -8,7 +8,9 @@ import {
   type SqliteClient,
 } from '@lockstep/drivers'
 import { withReserve } from '@lockstep/drivers/internal'
+import { TxError } from '../core/tx-error.ts'
 import { ownDriverOf } from './client-checks.ts'
+import { type GlobalLockOptions, parseGlobalLockCheck } from './lock-wait.ts'
 import type { MysqlConnection, MysqlSession } from './mysql/mysql-session.ts'
 import { MysqlTransactions } from './mysql/mysql-transactions.ts'
 import type { PostgresConnection, PostgresSession } from './postgres/postgres-client.ts'
@@ -63,10 +65,40 @@ const transactionsBy: Readonly<
   sqlite: SqliteTransactions,
 }
 
-/** The local transactions of a database. They respect AT's global locks, like Seata's `@GlobalLock`. */
+/**
+ * The local transactions of a database. They respect AT's global locks, like Seata's `@GlobalLock`.
+ *
+ * @throws {TxError} `invalid-option`.
+ */
 export function transactionsOf<Session>(
   database: SqlDatabase<Session> | Database,
+  options: GlobalLockOptions | undefined,
+): SqlDatabase<Session>
+export function transactionsOf<Session>(
+  database: SqlDatabase<Session> | Database,
+): SqlDatabase<Session>
+export function transactionsOf<Session>(
+  database: SqlDatabase<Session> | Database,
+  options?: GlobalLockOptions,
 ): SqlDatabase<Session> {
+  const globalLockCheck = parseGlobalLockCheck(options)
+  const plain = adapt(database)
+  if (globalLockCheck === undefined) return plain
+  const { dialect, builtOn } = plain
+  if (builtOn === undefined) {
+    const text = 'a SqlDatabase of your own ignores global locks, so it takes no globalLockCheck'
+    throw new TxError('invalid-option', text)
+  }
+  return {
+    dialect,
+    builtOn,
+    ...(plain.create && { create: plain.create.bind(plain) }),
+    transaction: (timeoutMs, work, use) =>
+      plain.transaction(timeoutMs, work, { globalLockCheck, ...use }),
+  }
+}
+
+function adapt<Session>(database: SqlDatabase<Session> | Database): SqlDatabase<Session> {
   // A driver's `dialect` is a string, and a `SqlDatabase`'s is an object.
   if (typeof Reflect.get(Object(database), 'dialect') === 'object')
     return database as SqlDatabase<Session>

@@ -11,6 +11,7 @@ import { blockingGlobalAccess } from '../core/current.ts'
 import type { Resource } from '../core/resource.ts'
 import { TxError } from '../core/tx-error.ts'
 import { ownTransaction } from '../local/conflict-retry.ts'
+import type { GlobalLockOptions } from '../local/lock-wait.ts'
 import { type Database, type SessionIn, transactionsOf } from '../local/transactions-of.ts'
 import { createTable, type SqlDatabase } from '../local/port.ts'
 import type { Fences } from '../tcc/fence.ts'
@@ -35,8 +36,8 @@ const deadLetterMs: Milliseconds = 30_000
 export class Outbox<Session extends SessionIn<Client>, Client extends Database = never> {
   readonly #database: SqlDatabase<Session>
 
-  constructor(database: SqlDatabase<Session> | Client) {
-    this.#database = transactionsOf<Session>(database)
+  constructor(database: SqlDatabase<Session> | Client, options?: GlobalLockOptions) {
+    this.#database = transactionsOf<Session>(database, options)
   }
 
   /** Creates the tables if they do not exist. Call this before the first message. */

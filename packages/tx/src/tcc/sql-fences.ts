@@ -7,6 +7,7 @@ import { checkTxOptions } from '../core/options.ts'
 import { resourceDrivers } from '../core/resource-drivers.ts'
 import { asciiJson } from '../core/stored-value.ts'
 import { ownTransaction, retryingConflicts } from '../local/conflict-retry.ts'
+import type { GlobalLockOptions } from '../local/lock-wait.ts'
 import {
   type Database,
   withReserveConnection,
@@ -55,8 +56,8 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
 {
   readonly #database: SqlDatabase<Session>
 
-  constructor(database: SqlDatabase<Session> | Client) {
-    this.#database = transactionsOf<Session>(database)
+  constructor(database: SqlDatabase<Session> | Client, options?: GlobalLockOptions) {
+    this.#database = transactionsOf<Session>(database, options)
     if (this.#database.builtOn !== undefined) resourceDrivers.set(this, this.#database.builtOn)
   }
 

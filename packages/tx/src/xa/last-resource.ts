@@ -1,5 +1,6 @@
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { TxError } from '../core/tx-error.ts'
+import type { GlobalLockOptions } from '../local/lock-wait.ts'
 import { type Database, type SessionIn, transactionsOf } from '../local/transactions-of.ts'
 import { Markers } from '../local/markers.ts'
 import type { SqlDatabase, Statement } from '../local/port.ts'
@@ -23,8 +24,8 @@ export class LastResource<Session extends SessionIn<Client>, Client extends Data
   readonly #database: SqlDatabase<Session>
   readonly #markers: Markers
 
-  constructor(database: SqlDatabase<Session> | Client) {
-    this.#database = transactionsOf<Session>(database)
+  constructor(database: SqlDatabase<Session> | Client, options?: GlobalLockOptions) {
+    this.#database = transactionsOf<Session>(database, options)
     this.#markers = new Markers(this.#database, 'lockstep_marker')
   }
 

@@ -7,6 +7,7 @@ import { withQueryTimeout, queryTimeoutMs } from '../local/query-timeout.ts'
 import { connectionTo, withBranchDeadline } from '../local/connection.ts'
 import { checkMysqlServer, driverOf } from '../local/client-checks.ts'
 import { interrupt } from '../local/interrupt.ts'
+import { type GlobalLockOptions, parseGlobalLockCheck } from '../local/lock-wait.ts'
 import { GlobalLockCheck } from '../local/mysql/global-locks.ts'
 import { MysqlBranch, xidOf } from './mysql-branch.ts'
 import type { MysqlConnection, MysqlSession, MysqlSource } from '../local/mysql/mysql-session.ts'
@@ -29,9 +30,11 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
   /** The connections of this process's prepared branches. While one is open, no other can end its branch. */
   readonly #owners = new Map<string, SqlConnection>()
   readonly #orphans = new Orphans()
+  readonly #globalLockCheck: GlobalLockOptions['globalLockCheck']
   #mayRecover = false
 
-  constructor(pool: MysqlSource<Connection>) {
+  constructor(pool: MysqlSource<Connection>, options?: GlobalLockOptions) {
+    this.#globalLockCheck = parseGlobalLockCheck(options)
     this.#driver = driverOf(pool, 'mysql')
     resourceDrivers.set(this, this.#driver)
   }
@@ -61,7 +64,10 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
     }
     return new MysqlBranch(connection, id, {
       isReadOnly: options.isReadOnly === true,
-      locks: new GlobalLockCheck(this.#driver, connection, id),
+      locks: new GlobalLockCheck(this.#driver, connection, {
+        id,
+        globalLockCheck: this.#globalLockCheck,
+      }),
       prepared: () => {
         this.#owners.set(id, connection)
         if (options.isDetached === true) void this.#disownLater(id)

@@ -6,6 +6,7 @@ import { resourceDrivers } from '../core/resource-drivers.ts'
 import { withQueryTimeout } from '../local/query-timeout.ts'
 import { withBranchDeadline } from '../local/connection.ts'
 import { driverOf } from '../local/client-checks.ts'
+import { type GlobalLockOptions, parseGlobalLockCheck } from '../local/lock-wait.ts'
 import {
   endByEvidence,
   selectEvidence,
@@ -67,8 +68,10 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
   /** Uses the reserve connection to list and finish prepared branches, whose waiters may have exhausted the pool. */
   readonly #withReserve: SqlDriver
   readonly #kept: KeptConnections = new Map()
+  readonly #globalLockCheck: GlobalLockOptions['globalLockCheck']
 
-  constructor(database: PostgresSource<Connection>) {
+  constructor(database: PostgresSource<Connection>, options?: GlobalLockOptions) {
+    this.#globalLockCheck = parseGlobalLockCheck(options)
     this.#driver = driverOf(database, 'postgres')
     resourceDrivers.set(this, this.#driver)
     this.#withReserve = withReserve(this.#driver)
@@ -83,6 +86,7 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
         id,
         timeoutMs,
         branch: options,
+        globalLockCheck: this.#globalLockCheck,
         settings: [showRole],
       })
       const context = { resource: this, kept: this.#kept, isPooled, isDetached }

@@ -10,11 +10,11 @@ test.each([
   ['update a set b = 1 where id in (select id from a for update)', undefined],
   ['this is wrong for update', undefined],
   ['select * from a for update', ['a']],
-  ['select x.id from only s."A b" as x join c using (id) for no key update of x', ['x', 'c']],
+  ['select x.id from only s."A b" as x join c using (id) for no key update of x', ['x']],
 ])('%s locks rows of %j', async (sql, aliases) => {
   const select = await lockingSelectIn(sql)
   expect(select?.tables.map(({ alias }) => alias)).toEqual(aliases)
-  expect(select === undefined ? sql : select.head + select.columns).toBe(sql)
+  expect(select?.endOfColumns).toBe(aliases && sql.indexOf('from'))
 })
 
 test.each(['select 1; select * from a for update', 'select * from (select * from a for share) b'])(
@@ -32,7 +32,7 @@ test('a prepared statement gets another name, because it has another text', asyn
   await (await withGlobalLockCheck({ connection, own }, [config]))()
   expect(sent.at(-1)).toEqual({
     name: 'mine checked',
-    text: 'select lockstep.check_row(a.tableoid, row(a.id)) as lockstep_checked, * from a for update',
+    text: 'select * , lockstep.check_row(a.tableoid, row(a.id)) as lockstep_hidden0 from a for update',
   })
 })
 

@@ -1,5 +1,5 @@
 import type { SqlDriver } from '@lockstep/drivers'
-import type { Resource } from '../../src/index.ts'
+import { type GlobalLockOptions, type Resource, transactionsOf } from '../../src/index.ts'
 
 export interface Session {
   query(sql: string, values?: unknown[]): Promise<unknown>
@@ -13,8 +13,9 @@ export interface LivingDatabase {
   readonly driver: () => SqlDriver
   readonly at: (
     lockWaitMs: number,
+    options?: GlobalLockOptions,
   ) => Resource<Session> & { resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> }
-  readonly xa?: () => Resource<Session>
+  readonly xa?: (options?: GlobalLockOptions) => Resource<Session>
   readonly enable: (tables: readonly string[]) => Promise<unknown>
   readonly disable: (tables: readonly string[]) => Promise<unknown>
 }
@@ -64,4 +65,38 @@ export async function send(
         : result.rowCount
   }
   return outcome
+}
+
+export const choices = ['conditions', 'keys'] as const
+
+/** Ways to run statements. AT's attempts wait for `lockWaitMs`. */
+export function trials(database: LivingDatabase, lockWaitMs = 0) {
+  return {
+    plain: (...statements: readonly string[]) => send(database, database.plain(), ...statements),
+    /** Leaves them undecided in AT. Disposal rolls them back. */
+    hold: async (...statements: readonly string[]) => {
+      const held = await undecided(database.at(0), (db) => send(database, db, ...statements))
+      return { ...held, [Symbol.asyncDispose]: async () => void (await held.end('rollback')) }
+    },
+    /** The last one's outcome, or `row-locked`. A branch is rolled back after its vote, and `local` commits. */
+    attempt: async (
+      mode: string,
+      globalLockCheck: (typeof choices)[number],
+      ...statements: readonly string[]
+    ) => {
+      const options = { globalLockCheck }
+      const work = (session: Session) => send(database, session, ...statements)
+      try {
+        if (mode === 'local')
+          return await transactionsOf<Session>(database.driver(), options).transaction(60_000, work)
+        const xa = mode === 'xa' ? database.xa?.(options) : undefined
+        const { value, end } = await undecided(xa ?? database.at(lockWaitMs, options), work)
+        await end('rollback')
+        return value
+      } catch (error) {
+        if (['row-locked', 'LS001'].includes(Object(error).code)) return 'row-locked'
+        throw error
+      }
+    },
+  }
 }

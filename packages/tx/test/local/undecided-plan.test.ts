@@ -8,6 +8,7 @@ const shapeOf = async (name: readonly string[]): Promise<Shape> => ({
   name: name.join('.'),
   columns: ['id', 'n'].map((one) => ({
     name: one,
+    isKey: one === 'id',
     isStored: true,
     isComparable: true,
     isFresh: true,
@@ -15,6 +16,8 @@ const shapeOf = async (name: readonly string[]): Promise<Shape> => ({
   keys: [['id']],
   isEnabled: true,
 })
+
+const routines = async () => []
 
 test.each([
   ['update a set n = 1 where n > 0 and (id = $1)', 'row', '(id = ?)'],
@@ -28,7 +31,7 @@ test.each([
   ['insert into a values (1, 2)', 'row', ''],
   ["select 'update' from a", undefined, ''],
 ])('%s is of the kind %s, and depends on %j', async (sql, kind, condition) => {
-  const plan = await planOf({ sql, values: [] }, 'postgres', shapeOf)
+  const plan = await planOf({ sql, values: [] }, { dialect: 'postgres', shapeOf, routines }, false)
   const found = textOf(plan?.dependencies[0]?.tests[0]?.condition ?? [], () => '?')
   expect([plan?.kind, found]).toEqual([kind, condition])
 })
@@ -36,17 +39,21 @@ test.each([
 test('any text gets a plan or none, and leaves its errors to the server', async () => {
   const words =
     `select insert update delete into from where set values on conflict join left and or for union
+    order by limit skip locked of
     a b id n a.id . , ; ( ( ) ) = 1 ? ?? $1 $$ ' " /* --`.split(/\s+/)
   const texts = fc.array(fc.constantFrom(...words), { size: 'medium' }).map((all) => all.join(' '))
   const plans = fc.asyncProperty(
     texts,
     fc.constantFrom('mysql', 'postgres', 'sqlite'),
-    async (sql, dialect) => {
-      await expect(planOf({ sql, values: ['a'] }, dialect, shapeOf)).resolves.not.toBeNull()
+    fc.boolean(),
+    async (sql, dialect, isByKeys) => {
+      await expect(
+        planOf({ sql, values: ['a'] }, { dialect, shapeOf, routines }, isByKeys),
+      ).resolves.not.toBeNull()
     },
   )
   await fc.assert(plans, {
     numRuns: 500,
-    examples: [[`delete from a where ${'('.repeat(20_000)}`, 'mysql']],
+    examples: [[`delete from a where ${'('.repeat(20_000)}`, 'mysql', false]],
   })
 })

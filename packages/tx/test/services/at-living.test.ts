@@ -6,6 +6,8 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { mysqlAtResource, MysqlResource, PostgresResource } from '../../src/index.ts'
 import { connectionStateHolds } from '../at/connection-state-cases.ts'
 import { type LivingDatabase, undecided } from '../at/living-database.ts'
+import { keyCheckHolds } from '../at/key-check-cases.ts'
+import { lockingReadsHold } from '../at/locking-read-cases.ts'
 import { migrationsHold } from '../at/migration-cases.ts'
 import { undecidedChangesHold } from '../at/undecided-cases.ts'
 import { everydayStatementsHold } from '../at/everyday-statement-cases.ts'
@@ -22,6 +24,8 @@ function livingDatabaseHolds(
 ): void {
   undecidedChangesHold(database, 'sample')
   everydayStatementsHold(database)
+  lockingReadsHold(database)
+  keyCheckHolds(database)
   migrationsHold(database)
   connectionStateHolds(database)
 

@@ -13,8 +13,8 @@ export const livingMysql = (pool: () => MysqlPool): LivingDatabase => ({
   dialect: 'mysql',
   plain: pool,
   driver: () => sqlDriver(pool()),
-  at: (lockWaitMs) => mysqlAtResource(pool(), { lockWaitMs }),
-  xa: () => new MysqlResource(pool()),
+  at: (lockWaitMs, options) => mysqlAtResource(pool(), { lockWaitMs, ...options }),
+  xa: (options) => new MysqlResource(pool(), options),
   enable: (tables) => mysqlAtResource(pool()).enable(tables),
   disable: (tables) => mysqlAtResource(pool()).disable(tables),
 })
@@ -23,8 +23,8 @@ export const livingPostgres = (pool: () => Pool): LivingDatabase => ({
   dialect: 'postgres',
   plain: pool,
   driver: () => sqlDriver(pool()),
-  at: (lockWaitMs) => new PostgresAtResource(pool(), { lockWaitMs }),
-  xa: () => new PostgresResource(pool()),
+  at: (lockWaitMs, options) => new PostgresAtResource(pool(), { lockWaitMs, ...options }),
+  xa: (options) => new PostgresResource(pool(), options),
   enable: (tables) => PostgresAtResource.enable(pool(), tables),
   disable: (tables) => PostgresAtResource.disable(pool(), tables),
 })

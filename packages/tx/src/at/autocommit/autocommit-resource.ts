@@ -12,16 +12,17 @@ import { type Milliseconds, systemClock } from '@lockstep/process'
 import { warn } from '@lockstep/process/internal'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../core/resource.ts'
 import { Markers } from '../../local/markers.ts'
-import { createIn, type SqlDatabase, type Statement } from '../../local/port.ts'
+import { createIfPermitted, createIn, type SqlDatabase, type Statement } from '../../local/port.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, checkAtOptions } from '../../local/lock-wait.ts'
 import { forgetPlans } from '../../local/undecided/plan-cache.ts'
 import { drain } from '../drain.ts'
+import { SweepTimer } from '../sweep-timer.ts'
 import { withRemedy } from '../undo.ts'
 import { AutocommitStatements } from './autocommit-statements.ts'
 import { Catalog } from './catalog.ts'
 import type { Engine, Execute, Table } from './engine.ts'
-import { createLayouts, hasLayouts, storeLayout } from './layouts.ts'
+import { hasLayouts, storeLayout } from './layouts.ts'
 import { undoRecords } from './literal-undo.ts'
 import { dropFormerTriggers } from './renamed-tables.ts'
 import { dropTriggers, installTriggers, isRecorded } from './triggers.ts'
@@ -29,7 +30,7 @@ import { undoRecordsOf } from './undo-records.ts'
 import { notEnabledHandlers } from './unlisted-tables.ts'
 
 /** The tables of AT itself, which can have no triggers. */
-const ownTable = /^lockstep_(?:change|branch|layout|writer|guarded)$/i
+const ownTable = /^lockstep_(?:change|branch|undone|layout|writer|guarded)$/i
 /** The timeout of a rollback or a trigger change, which runs several statements for each row or table. */
 const longWorkMs: Milliseconds = 600_000
 
@@ -42,6 +43,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
   readonly #options: AtOptions
   readonly #markers: Markers
   readonly #catalog: Catalog
+  readonly #sweeps = new SweepTimer()
   readonly #warnings = new Set<string>()
 
   /** `sessionOf` creates the session of a branch, which passes each statement to `execute`. */
@@ -81,7 +83,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
     await this.check()
     await this.#markers.create()
     for (const sql of this.#engine.schema) await createIn(this.#database, 'lockstep_change', sql)
-    await createLayouts(this.#database, this.#engine)
+    for (const sql of this.#engine.optionalSchema) await createIfPermitted(this.#database, sql)
     return await this.#migrate(tables, async (run, found) => {
       if (await hasLayouts(this.#engine, run))
         for (const table of found) await storeLayout(run, table, isRecorded(this.#engine, table))
@@ -155,6 +157,8 @@ export class AutocommitResource<Session> implements Resource<Session> {
 
   async prepared(prefix: string): Promise<readonly string[]> {
     await this.check()
+    const { sweepUndone } = this.#engine
+    if (sweepUndone && this.#sweeps.isDue()) await this.#markers.urgentTransaction(sweepUndone)
     return await this.#markers.search(prefix)
   }
 

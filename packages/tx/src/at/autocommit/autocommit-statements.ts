@@ -13,11 +13,14 @@ import {
 } from '../../local/lock-wait.ts'
 import { KeptConnection } from '../../local/kept-connection.ts'
 import { maskSql } from '../../local/masked-sql.ts'
+import { Attempts } from '../../local/undecided/attempts.ts'
+import { findVariables } from '../../local/undecided/effects.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import type { Catalog } from './catalog.ts'
 import { NotEnabledError, type Reach, reachOf } from './changed-tables.ts'
-import { type Engine, type Execute, quoted } from './engine.ts'
-import { type LockingRead, lockingReadIn } from './locking-read.ts'
+import type { Engine, Execute } from './engine.ts'
+import { lockingReadIn } from './locking-read.ts'
+import { readAndLock } from './read-locks.ts'
 import { typedRefusal } from './triggers.ts'
 import type { OnNotEnabled } from './unlisted-tables.ts'
 
@@ -32,6 +35,15 @@ interface StatementsOptions<Session> extends BranchOptions, AtOptions {
 
 type Row = Readonly<Record<string, unknown>>
 
+/** How one statement is committed. */
+interface CommitOptions extends AtOptions {
+  readonly attempts: Attempts
+  /** Whether a new foreign key could make it cascade. */
+  readonly checksKeys: boolean
+}
+
+/** `NOWAIT` still outlasts the global locks of a transaction that has just committed, and removes them now. */
+const nowaitMs: Milliseconds = 100
 /** How often a statement runs at least, while migrations keep changing its tables. */
 const attemptsMin = 3
 const migrationPollMs: Milliseconds = 50
@@ -66,6 +78,7 @@ export class AutocommitStatements<Session> {
   /** The undo records that may have committed, and the position of the last one. */
   #recorded = { rows: 0, bytes: 0, position: 0 }
   #insertId = 0n
+  readonly #variables = new Set<string>()
   /** Set once a statement has left state on its connection. */
   #kept: KeptConnection | undefined
 
@@ -93,7 +106,7 @@ export class AutocommitStatements<Session> {
 
   readonly execute: Execute<Session> = (sql, values, send) =>
     this.#guard.run(async () => {
-      const { engine, database, catalog, warnOnce } = this.#options
+      const { engine, database, catalog, warnOnce, lockWaitMs = defaultLockWaitMs } = this.#options
       if (typeof sql !== 'string')
         throw new TxError(
           'invalid-option',
@@ -103,16 +116,30 @@ export class AutocommitStatements<Session> {
       const read = lockingReadIn(sql, values, dialect)
       const masked = maskSql(sql, dialect)
       this.#checkState(masked)
+      for (const name of findVariables(sql, dialect)) this.#variables.add(name)
+      const options = {
+        ...this.#options,
+        lockWaitMs: read?.onLocked === 'nowait' ? Math.min(lockWaitMs, nowaitMs) : lockWaitMs,
+        attempts: new Attempts({
+          keepsConnection: this.#kept !== undefined,
+          variables: this.#variables,
+        }),
+      }
       return await this.#duringMigrations(async (isFirst) => {
         const reach = await reachOf({ sql, values }, read?.table, { catalog, dialect, warnOnce })
-        const lock = read === undefined ? '' : lockOf(read, reach)
         // The version of the keys counts the DDL of a whole server, which may never pause.
-        return await this.#commit(reach, isFirst && deleting.test(masked), async (session) => {
-          if (read === undefined) return await send(session, sql, values)
-          const result = await send(session, read.select + database.dialect.forUpdate, values)
-          await send(session, lock, read.values)
-          return result
-        })
+        const checksKeys = isFirst && deleting.test(masked)
+        return await this.#commit(reach, { ...options, checksKeys }, (session, run) =>
+          read === undefined
+            ? send(session, sql, values)
+            : readAndLock(read, {
+                database,
+                engine,
+                reach,
+                run,
+                send: (text, own) => send(session, text, own ?? values),
+              }),
+        )
       })
     })
 
@@ -149,8 +176,8 @@ export class AutocommitStatements<Session> {
 
   async #commit<Result>(
     reach: Reach,
-    checksKeys: boolean,
-    work: (session: Session) => Promise<Result>,
+    { attempts, checksKeys, ...options }: CommitOptions,
+    work: (session: Session, run: Statement) => Promise<Result>,
   ): Promise<Result> {
     const { database, engine, id, timeoutMs } = this.#options
     const transaction = (leftMs: Milliseconds): Promise<Result> =>
@@ -159,7 +186,7 @@ export class AutocommitStatements<Session> {
         async (session, run) => {
           this.#guard.throwIfOver()
           const recording = { branch: id, insertId: this.#insertId }
-          const result = await engine.recording(run, recording, () => work(session))
+          const result = await engine.recording(run, recording, () => work(session, run))
           if (reach.unknown !== undefined) throw new NotEnabledError(reach.unknown)
           const latest = [id, this.#recorded.position]
           const [summary = {}] = await run(summaryOf(engine, reach), [...latest, ...latest])
@@ -178,7 +205,7 @@ export class AutocommitStatements<Session> {
         },
         {
           isAt: true,
-          reader: { id, at: this.#options },
+          reader: { id, at: options, attempts, globalLockCheck: options.globalLockCheck },
           // A kept connection takes a permit, as that of an XA branch does, so that the pool has a spare one.
           ...(this.#kept && { kept: this.#kept, branch: { id, timeoutMs: leftMs } }),
         },
@@ -186,7 +213,7 @@ export class AutocommitStatements<Session> {
     // A deadlock rolls back only this statement, with its undo records and its marker.
     const attempt = { run: () => retryingConflicts(timeoutMs, transaction), isLocked: isRowLocked }
     try {
-      return await whenUnlocked(attempt, this.#options)
+      return await whenUnlocked(attempt, options)
     } catch (error) {
       throw typedRefusal(error)
     }
@@ -220,13 +247,4 @@ export class AutocommitStatements<Session> {
     this.#guard.throwIfOver()
     this.#recorded = { rows, bytes, position: Number(added['position']) }
   }
-}
-
-/** An update that changes nothing. Its undo records are the global locks of the rows that were read. */
-function lockOf({ table, target, where }: LockingRead, { tables, outline }: Reach): string {
-  const { key } = outline.names
-  const column = tables.find(({ name }) => key(name) === key(table))?.columns[0]
-  if (column === undefined)
-    throw new TxError('cannot-undo', `${table} is not a table, so nobody can lock its rows`)
-  return `update ${target} set ${quoted(column.name)} = ${quoted(column.name)} ${where}`
 }

@@ -99,8 +99,8 @@ export type Execute<Session> = <Result>(
 export interface Engine {
   /** Statements that create `lockstep_change` and everything else that the triggers need. */
   readonly schema: readonly string[]
-  /** The statement that creates `lockstep_layout`. */
-  readonly layoutSchema: string
+  /** Statements that create the tables which an earlier release lacks. An account that may create nothing does without. */
+  readonly optionalSchema: readonly string[]
   /** An expression for the key that the connection has generated last. */
   readonly insertId: string
   /** Finds a function that describes the previous statement, which is one of AT's own. */
@@ -157,6 +157,8 @@ export interface Engine {
   withoutForeignKeys?(run: Statement, sql: string): Promise<unknown>
   /** Lets the statements that run during a rollback notice it. */
   leaveTraces?(run: Statement, branch: string): Promise<void>
+  /** Removes what old rollbacks have left for those statements. */
+  readonly sweepUndone?: (run: Statement) => Promise<void>
   /** Sets up a local transaction for a rollback. Returns the runner for its statements. */
   beginUndo(run: Statement): Promise<Statement>
 }

@@ -2,10 +2,9 @@
  * An image lists values without the names of their columns. So `enable` stores each table's columns in
  * `lockstep_layout`, and a rollback after a migration still finds the column of each value.
  */
-import { isPermissionDenied } from '@lockstep/drivers/internal'
 import * as v from 'valibot'
 import { asciiJson, readStored } from '../../core/stored-value.ts'
-import type { SqlDatabase, Statement } from '../../local/port.ts'
+import type { Statement } from '../../local/port.ts'
 import type { Column, Engine, Table } from './engine.ts'
 
 /** The columns in a table's undo records whose position is above `since`, if they have as many values. */
@@ -16,16 +15,6 @@ export interface Layout {
 
 const layoutTable = 'lockstep_layout'
 const columnsSchema = v.array(v.object({ name: v.string(), isKey: v.boolean(), type: v.string() }))
-
-/** An account that may create nothing does without, because it cannot change the triggers either. */
-export async function createLayouts(database: SqlDatabase<unknown>, engine: Engine): Promise<void> {
-  const sql = engine.layoutSchema
-  try {
-    await (database.create?.(sql) ?? database.transaction(60_000, (_, run) => run(sql)))
-  } catch (error) {
-    if (!isPermissionDenied(error)) throw error
-  }
-}
 
 /** Whether the database stores layouts. One that an earlier release has enabled does not. */
 export function hasLayouts(engine: Engine, run: Statement): Promise<boolean> {

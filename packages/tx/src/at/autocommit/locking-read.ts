@@ -7,12 +7,19 @@
 import type { SqlDialect } from '@lockstep/drivers'
 import { TxError } from '../../core/tx-error.ts'
 import { maskSql, withoutBrackets } from '../../local/masked-sql.ts'
+import { findSelectClauses } from '../../local/select-clauses.ts'
 import { name as anyName, unquoted } from './statement-reach.ts'
 
 /** The parts of a `SELECT … FOR UPDATE`. */
 export interface LockingRead {
   /** The statement without its `FOR UPDATE`. */
   readonly select: string
+  /** What it does about a locked row. */
+  readonly onLocked: 'wait' | 'nowait' | 'skip locked'
+  /** The offset at which its columns end. `undefined` if it merges rows, so that it cannot return their keys. */
+  readonly endOfColumns: number | undefined
+  /** The name by which it refers to its table. */
+  readonly alias: string
   /** The name of the table, without quotes. */
   readonly table: string
   /** The table with its alias, as an `update` takes it. */
@@ -25,6 +32,7 @@ export interface LockingRead {
 
 const undoable = /^[\s(]*(?:select|insert|update|delete|replace|with)\b[^;]*(?:;\s*)?$/i
 const locking = /\bfor\s+(?:update|share)\b|\block\s+in\s+share\s+mode\b/gi
+const lockingClause = /^for\s+update(?:\s+(?:(nowait)|(skip)\s+locked))?[\s;]*$/i
 const oneTable = new RegExp(
   `^\\s*(?<table>${anyName})(?:\\s+(?:as\\s+)?(?<alias>${anyName}))?\\s*$`,
   'diu',
@@ -59,12 +67,13 @@ export function lockingReadIn(
 /** `masked` is as long as `sql`, so their offsets match. */
 function partsOf(sql: string, masked: string, values: unknown): LockingRead | undefined {
   const outer = withoutBrackets(masked)
-  const from = outer.search(/(?<=\bfrom)\b/i)
-  const end = outer.search(/\bfor\s+update[\s;]*$/i)
-  const isSelect = /^\s*select\b/i.test(outer) && !/\b(?:union|intersect|except)\b/i.test(outer)
-  if (!isSelect || from < 0 || end < 0) return undefined
-  const tail = outer.search(/(?<![.@$])\b(?:group\s+by|having|order\s+by|limit|for\s+update)\b/i)
-  const where = outer.slice(0, tail).search(/\bwhere\b|$/i)
+  const clauses = findSelectClauses(masked)
+  if (clauses === undefined || !/^\s*select\b/i.test(outer)) return undefined
+  const { where, tail, locking: end, returnsRows } = clauses
+  const [clause, nowait, skip] = lockingClause.exec(outer.slice(end)) ?? []
+  if (clause === undefined || (skip !== undefined && !returnsRows)) return undefined
+  const from = clauses.from + outer.slice(clauses.from).search(/(?<=\bfrom)\b/i)
+  const unlessSkipping = nowait === undefined ? 'wait' : 'nowait'
   const { table, alias } = oneTable.exec(outer.slice(from, where))?.indices?.groups ?? {}
   const valuesBefore = (offset: number): number =>
     masked.slice(0, offset).match(/\?+/g)?.length ?? 0
@@ -74,6 +83,9 @@ function partsOf(sql: string, masked: string, values: unknown): LockingRead | un
   const name = sql.slice(from).slice(...table)
   return {
     select: sql.slice(0, end),
+    onLocked: skip === undefined ? unlessSkipping : 'skip locked',
+    endOfColumns: returnsRows ? clauses.from : undefined,
+    alias: sql.slice(from).slice(...(alias ?? table)),
     table: unquoted(name),
     target: alias === undefined ? name : `${name} as ${sql.slice(from).slice(...alias)}`,
     where: sql.slice(where, tail),

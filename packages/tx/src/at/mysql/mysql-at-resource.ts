@@ -25,7 +25,8 @@ import { mysqlEngine } from './mysql-engine.ts'
  * `NO SQL`.
  *
  * Other modes check the global locks at their commit, on a second connection, so their users must be able to read
- * `lockstep_change`. After a cascade, or beyond 1,000 rows, they wait for every lock of the database.
+ * `lockstep_change`. After a cascade, or beyond 1,000 rows, they wait for every lock of the database. With
+ * `globalLockCheck: 'keys'`, they then wait only for those on rows that InnoDB has locked.
  */
 export function mysqlAtResource<Connection extends MysqlConnection>(
   pool: MysqlSource<Connection>,

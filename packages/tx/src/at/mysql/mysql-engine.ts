@@ -1,7 +1,8 @@
 import type { SqlDriver } from '@lockstep/drivers'
 import { hexLiteral } from '@lockstep/drivers/internal'
 import { writeRecordingBody } from '../../local/mysql/global-locks.ts'
-import { leaveTraces } from '../../local/mysql/rollback-traces.ts'
+import { encodeImage } from '../../local/mysql/mysql-images.ts'
+import { leaveTraces, sweepUndone, undoneSchema } from '../../local/mysql/rollback-traces.ts'
 import type { Statement } from '../../local/port.ts'
 import type { Engine, Outline } from '../autocommit/engine.ts'
 import { dropTriggerOn } from './moved-triggers.ts'
@@ -9,14 +10,7 @@ import { namesOf } from './names.ts'
 import { readDefinitions } from './other-databases.ts'
 import { remedyFor } from './rights.ts'
 import { fixedSettings, withSettings } from './settings.ts'
-import {
-  fingerprintOf,
-  hasTable,
-  keysVersionOf,
-  mysqlDouble,
-  MysqlTables,
-  tableNames,
-} from './tables.ts'
+import { fingerprintOf, hasTable, keysVersionOf, MysqlTables, tableNames } from './tables.ts'
 
 /** What a backslash means in quotes depends on the `sql_mode`. */
 const text = (value: string): string =>
@@ -64,10 +58,13 @@ const statements: Omit<Engine, 'check' | 'tables' | 'columns' | 'foreignKeysTo'>
       key (relation, row_key(191))
     ) engine InnoDB collate ascii_bin`,
   ],
-  layoutSchema: `create table if not exists lockstep_layout (
+  optionalSchema: [
+    `create table if not exists lockstep_layout (
     relation varchar(64), version int, since bigint not null, layout longtext not null,
     primary key (relation, version)
   ) engine InnoDB collate utf8mb4_bin`,
+    undoneSchema,
+  ],
   insertId: 'concat(last_insert_id())',
   lostState: /\b(?:row_count|found_rows)(?=\s*\()|@@(?:\w+\.)?(?:warning|error)_count\b/i,
   keptState: /(?<!@)@(?!@)|\b(?:get_lock|nextval|next\s+value)\b/i,
@@ -85,12 +82,7 @@ const statements: Omit<Engine, 'check' | 'tables' | 'columns' | 'foreignKeysTo'>
   fingerprint: (table) => fingerprintOf(hexLiteral(table)),
   keysVersion: keysVersionOf,
   lockSchema: (run, table) => run(`select 1 from ${table} limit 0 for update`),
-  literals: (values) => {
-    const all = values.map(
-      ({ value, type }) => `if(${value} is null, 'null', concat(${literalParts(value, type)}))`,
-    )
-    return `concat(${all.join(", ',', ")})`
-  },
+  literals: encodeImage,
   text,
   triggerBody: (body) => `if ${branch} is not null then ${body.join('; ')}; end if`,
   guardBody: (table, keys, cascades) =>
@@ -107,21 +99,6 @@ const statements: Omit<Engine, 'check' | 'tables' | 'columns' | 'foreignKeysTo'>
   withFixedSettings: (run, work) => withSettings(run, fixedSettings, work),
   withoutForeignKeys: (run, sql) => withSettings(run, { foreign_key_checks: '0' }, () => run(sql)),
   leaveTraces,
+  sweepUndone,
   beginUndo: (run) => Promise.resolve(run),
-}
-
-/** The arguments of a `concat` that writes a value. `type` is a data type, and then a character set. */
-function literalParts(value: string, type: string): string {
-  const [name = '', charset] = type.split(' ')
-  // MySQL rounds the text of a double to 22 characters, except in JSON.
-  if (type === mysqlDouble) return `convert(cast(${value} + 0e0 as json) using ascii)`
-  // The text of a `float` has too few digits.
-  if (name === 'float' || name === 'double') return `${value} + 0e0`
-  if (/^(?:(?:tiny|small|medium|big)?int|decimal|year|bit)$/.test(name)) return `${value} + 0`
-  // The text of a `timestamp` depends on the time zone of the connection.
-  if (name === 'timestamp')
-    return `if(${value} = 0, '0', concat('from_unixtime(', unix_timestamp(${value}), ')'))`
-  if (/^(?:date|time|uuid|inet)/.test(name))
-    return `'_ascii x''', hex(convert(${value} using ascii)), ''''`
-  return `'_${charset ?? 'binary'} x''', hex(${value}), ''''`
 }

@@ -1,14 +1,12 @@
 /** Reads tables and foreign keys from `information_schema`. */
 import { type Milliseconds, systemClock } from '@lockstep/process'
+import { mysqlDouble } from '../../local/mysql/mysql-images.ts'
 import type { Statement } from '../../local/port.ts'
 import type { Column, ForeignKeyColumn, Table } from '../autocommit/engine.ts'
 import { isSameName, namesOf } from './names.ts'
 
 export type Product = 'MySQL' | 'MariaDB'
 type Rows = Awaited<ReturnType<Statement>>
-
-/** Stands for MySQL's `float` and `double`. */
-export const mysqlDouble = 'mysql-double'
 
 /** To find the foreign keys to a table, MariaDB opens all others. So those of this database are reused for this time. */
 const ownKeysMs: Milliseconds = 1_000

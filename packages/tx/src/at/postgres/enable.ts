@@ -3,6 +3,7 @@ import { isPermissionDenied } from '@lockstep/drivers/internal'
 import { messageOf } from '@lockstep/process/async'
 import { ownerSetting } from '../../local/postgres/local-transaction.ts'
 import { jsonRows } from '../../local/postgres/postgres-client.ts'
+import { undoneSchema, undoneTableWith } from '../../local/postgres/rollback-traces.ts'
 import { TxError } from '../../core/tx-error.ts'
 import {
   functions,
@@ -134,6 +135,11 @@ export async function enableTables(driver: SqlDriver, tables: readonly string[])
 async function install(driver: SqlDriver, tables: readonly string[]): Promise<void> {
   // Even `create index if not exists` locks its table, which could deadlock with a running branch.
   if ((await driver.query(lastIndex)).rows.length === 0) await driver.create(ownTables)
+  if ((await driver.query(undoneTableWith())).rows.length === 0)
+    await driver.create(undoneSchema).catch((error: unknown) => {
+      // A role that may create nothing does without, as it did with the release that set this database up.
+      if (!isPermissionDenied(error)) throw error
+    })
   await replaceFunctions(driver, sharedFunctions)
   const metadata = await jsonRows<TableMetadata>(driver, catalog, [JSON.stringify(tables)])
   const names = metadata.map(({ name }) => name)

@@ -1,3 +1,4 @@
+import { addHiddenColumns, takeHiddenColumns } from '../../local/hidden-columns.ts'
 import type { LocalTransaction } from '../../local/postgres/local-transaction.ts'
 import { jsonRows } from '../../local/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
@@ -9,17 +10,10 @@ type Statement = readonly [
   ...rest: unknown[],
 ]
 
-interface Result {
-  readonly rows: readonly unknown[]
-  readonly fields?: unknown[]
-}
-
 interface KeyedTable {
   readonly alias: string
   readonly key: readonly string[]
 }
-
-const checked = 'lockstep_checked'
 
 const keysOf = `
 select quote_ident(alias) as alias, lockstep.key_of(relation) as key
@@ -47,7 +41,7 @@ export function textOfStatement([sql]: Statement): string {
 }
 
 /**
- * Makes a `SELECT … FOR UPDATE` wait until the rows are globally committed. It gets a first column that fails
+ * Makes a `SELECT … FOR UPDATE` wait until the rows are globally committed. It gets a last column that fails
  * if another transaction has changed the row and has not ended. Callers do not see this column.
  *
  * Returns a function that runs the statement. All other statements stay as they are.
@@ -56,7 +50,7 @@ export async function withGlobalLockCheck(
   { connection, own }: Pick<LocalTransaction, 'connection' | 'own'>,
   statement: Statement,
 ): Promise<() => Promise<unknown>> {
-  const run = connection.query.bind(connection) as (...any: readonly unknown[]) => Promise<Result>
+  const run = connection.query.bind(connection) as (...any: readonly unknown[]) => Promise<unknown>
   const select = await lockingSelectIn(textOfStatement(statement))
   if (select === undefined) return () => run(...statement)
   const tables = await jsonRows<KeyedTable>(own, keysOf, [JSON.stringify(select.tables)])
@@ -65,23 +59,17 @@ export async function withGlobalLockCheck(
     return `lockstep.check_row(${alias}.tableoid, row(${columns}))`
   })
   if (checks.length === 0) return () => run(...statement)
-  const text = `${select.head}${checks.join(' and ')} as ${checked}, ${select.columns}`
+  const text = addHiddenColumns(textOfStatement(statement), select.endOfColumns, checks)
   const [sql, ...rest] = statement
   const changed = typeof sql === 'string' ? text : { ...sql, ...renamed(sql), text }
-  return async () => withoutCheck(await run(changed, ...rest))
+  return async () => {
+    const result = await run(changed, ...rest)
+    takeHiddenColumns(result, checks.length)
+    return result
+  }
 }
 
 /** A prepared statement has one text for each name. */
 function renamed({ name }: { readonly name?: string }): { readonly name?: string } {
   return name === undefined ? {} : { name: `${name} checked` }
-}
-
-/** The result without its first column. */
-function withoutCheck(result: Result): Result {
-  result.fields?.shift()
-  for (const row of result.rows) {
-    if (Array.isArray(row)) row.shift()
-    else delete (row as Record<string, unknown>)[checked]
-  }
-  return result
 }

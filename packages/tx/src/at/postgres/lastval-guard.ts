@@ -1,8 +1,9 @@
+import { codeOf } from '@lockstep/drivers/internal'
 import { warnOnce } from '@lockstep/process/internal'
 import { TxError } from '../../core/tx-error.ts'
 
 const remedy = "Use RETURNING, or currval('sequence')"
-const write = /(?:^|[;()]|\*\/)\s*(?:insert|update|delete|merge)\s/im
+const write = /(?:^|[;()])\s*(?:insert|update|delete|merge)\s/im
 
 /** Undo records are numbered by a sequence, so after a write `lastval()` returns the number of one. */
 export class LastvalGuard {
@@ -11,9 +12,10 @@ export class LastvalGuard {
 
   /** Refuses a call that follows a write, and warns of one that may. `names` lists the statement's identifiers. */
   admit(sql: string, names: () => readonly string[]): void {
+    const code = codeOf(sql, 'postgres')
     const callAt = sql.search(/\blastval"?\s*\(/i)
-    if (callAt >= 0 && names().includes('lastval')) this.#checkCallAfter(sql.slice(0, callAt))
-    this.#note(sql)
+    if (callAt >= 0 && names().includes('lastval')) this.#checkCallAfter(code.slice(0, callAt))
+    this.#note(code)
   }
 
   #checkCallAfter(before: string): void {

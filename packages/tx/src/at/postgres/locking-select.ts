@@ -1,6 +1,8 @@
 import { textBytes } from '@lockstep/process/validation'
 import type { Node, SelectStmt } from 'libpg-query'
 import { TxError } from '../../core/tx-error.ts'
+import { maskSql } from '../../local/masked-sql.ts'
+import { findEndOfColumns } from '../../local/select-clauses.ts'
 
 /** A table in a statement, with its name as the statement has it. */
 interface TableInStatement {
@@ -10,10 +12,10 @@ interface TableInStatement {
   readonly alias: string
 }
 
-/** A `SELECT … FOR UPDATE`, cut before its first column. */
+/** A `SELECT … FOR UPDATE`. */
 export interface LockingSelect {
-  readonly head: string
-  readonly columns: string
+  /** The offset at which its columns end. */
+  readonly endOfColumns: number
   readonly tables: readonly TableInStatement[]
 }
 
@@ -44,9 +46,8 @@ export async function lockingSelectIn(sql: string): Promise<LockingSelect | unde
   }
   const start = indexOfByte(sql, firstColumnOf(select))
   return {
-    head: sql.slice(0, start),
-    columns: sql.slice(start),
-    tables: (select.fromClause ?? []).flatMap(tablesIn),
+    endOfColumns: start + findEndOfColumns(maskSql(sql, 'postgres').slice(start)),
+    tables: lockedTablesOf(select),
   }
 }
 
@@ -60,6 +61,19 @@ function lockingClausesIn(tree: unknown): number {
 function firstColumnOf({ targetList = [] }: SelectStmt): number {
   const [first] = targetList
   return first !== undefined && 'ResTarget' in first ? (first.ResTarget.location ?? 0) : 0
+}
+
+/** `FOR UPDATE OF` locks only the tables that it names. */
+function lockedTablesOf({
+  fromClause = [],
+  lockingClause = [],
+}: SelectStmt): readonly TableInStatement[] {
+  const lists = lockingClause.map((one) =>
+    'LockingClause' in one ? one.LockingClause.lockedRels?.flatMap(tablesIn) : undefined,
+  )
+  return fromClause
+    .flatMap(tablesIn)
+    .filter(({ alias }) => lists.some((list) => list?.some(({ name }) => name === alias) ?? true))
 }
 
 function tablesIn(node: Node): readonly TableInStatement[] {

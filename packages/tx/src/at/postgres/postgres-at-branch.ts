@@ -1,5 +1,5 @@
 import { postgresLiteral } from '@lockstep/drivers'
-import { withQueryForms } from '@lockstep/drivers/internal'
+import { codeOf, withQueryForms } from '@lockstep/drivers/internal'
 import { Semaphore } from '@lockstep/process/async'
 import { selectEvidence, selectWriterEvidence } from '../../local/postgres/evidence.ts'
 import type { LocalTransaction } from '../../local/postgres/local-transaction.ts'
@@ -10,6 +10,7 @@ import type { Branch } from '../../core/resource.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, isRowLocked, whenUnlocked } from '../../local/lock-wait.ts'
 import { notifies, notifiersIn } from '../../local/postgres/notifications.ts'
+import { Attempts } from '../../local/undecided/attempts.ts'
 import { outboxRefusal } from '../outbox-refusal.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import { LastvalGuard } from './lastval-guard.ts'
@@ -119,7 +120,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     const sql = textOfStatement(statement)
     const { connection } = this.#local
     this.#admit(sql)
-    if (/^\s*(?:savepoint|release|rollback)\b/i.test(sql)) {
+    if (/^\s*(?:savepoint|release|rollback)\b/i.test(codeOf(sql, 'postgres'))) {
       // A savepoint of the application must outlive ours.
       this.#savepoint = 'covered'
       return (connection.query as (...any: readonly unknown[]) => unknown)(...statement)
@@ -134,11 +135,13 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     }
     const isFirst = this.#savepoint === 'fresh'
     this.#savepoint = 'used'
-    const send = (): Promise<unknown> => {
+    const send = async (sent: typeof statement): Promise<unknown> => {
+      const checked = sent === statement ? run : await withGlobalLockCheck(this.#local, sent)
       this.#local.throwIfEnded()
-      return run()
+      return await checked()
     }
-    return await this.#whenUnlocked(() => this.#local.checked(statement, send), isFirst)
+    const attempts = new Attempts()
+    return await this.#whenUnlocked(() => this.#local.checked(statement, send, attempts), isFirst)
   }
 
   /**

@@ -19,9 +19,10 @@ import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../.
 import { resourceDrivers } from '../../core/resource-drivers.ts'
 import type { BranchPhase } from '../../local/xid-rules.ts'
 import { type AtOptions, checkAtOptions } from '../../local/lock-wait.ts'
-import { replaceWithTraces } from '../../local/postgres/postgres-undo-log.ts'
+import { replaceWithTraces, sweepUndone } from '../../local/postgres/rollback-traces.ts'
 import { forgetPlans } from '../../local/undecided/plan-cache.ts'
 import { resolvingRules, soundAtRules } from '../rules.ts'
+import { SweepTimer } from '../sweep-timer.ts'
 import { withRemedy } from '../undo.ts'
 import { disableTables } from './disable.ts'
 import { enableTables } from './enable.ts'
@@ -56,6 +57,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   readonly #lockWait: AtOptions
   readonly #cleanups = new Semaphore()
   readonly #pendingCleanup: string[] = []
+  readonly #sweeps = new SweepTimer()
   #hasCheckedGuards = false
   #nextCleanup: Promise<ReadonlySet<string>> | undefined
 
@@ -110,6 +112,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
 
   async prepared(prefix: string): Promise<readonly string[]> {
     if (!this.#hasCheckedGuards) await this.#warnIfUnguarded()
+    if (this.#sweeps.isDue()) await sweepUndone({ query: (sql) => this.#query(sql, []) })
     const { rows } = await this.#query(
       'select distinct branch from lockstep.change where starts_with(branch, $1)',
       [prefix],
@@ -213,7 +216,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
       await own.query('select lockstep.begin_undo($1)', [id])
       await followSwapsOfBranch(own, id, dirtyRows === 'keep')
       await new PostgresUndo(own).undo(await fittedRecordsOf(own, id, dirtyRows === 'keep'), rules)
-      await own.query(replaceWithTraces, [id])
+      await replaceWithTraces(own, id)
       await local.end('commit', 'COMMIT')
     } catch (error) {
       await local.rollback()

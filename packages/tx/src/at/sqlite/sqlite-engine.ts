@@ -1,17 +1,12 @@
 import { asciiLowercase } from '../../local/ascii-lowercase.ts'
 import type { Statement } from '../../local/port.ts'
 import { guardedTable, lockCheckingBody } from '../../local/sqlite/global-locks.ts'
+import { encodeImage, quoteText as text } from '../../local/sqlite/sqlite-images.ts'
 import { TxError } from '../../core/tx-error.ts'
 import type { Column, ForeignKeyColumn, Engine, Outline, Table } from '../autocommit/engine.ts'
 
-const text = (value: string): string => `'${value.replaceAll("'", "''")}'`
-
 /** The row of `lockstep_writer` never commits. So only the connection of the branch sees it. */
 const branch = '(select branch from lockstep_writer)'
-
-/** Any column can hold any type. `quote` would cut a string at its first NUL. */
-const literalOf = (value: string): string =>
-  `iif(typeof(${value}) = 'text', 'cast(x''' || hex(${value}) || ''' as text)', quote(${value}))`
 
 const foreignKeys = `sqlite_schema s join pragma_foreign_key_list(s.name) f
   where s.type = 'table' and s.sql like '%references%'`
@@ -50,10 +45,12 @@ const statements: Omit<Engine, 'foreignKeysTo'> = {
     'create index if not exists lockstep_change_branch on lockstep_change (branch)',
     'create index if not exists lockstep_change_row on lockstep_change (relation, row_key)',
   ],
-  layoutSchema: `create table if not exists lockstep_layout (
+  optionalSchema: [
+    `create table if not exists lockstep_layout (
     relation text, version integer, since integer not null, layout text not null,
     primary key (relation, version)
   )`,
+  ],
   insertId: 'cast(last_insert_rowid() as text)',
   lostState: /\b(?:total_)?changes(?=\s*\(\s*\))/i,
   dialect: 'sqlite',
@@ -70,7 +67,7 @@ const statements: Omit<Engine, 'foreignKeysTo'> = {
   columns,
   fingerprint: () => schemaVersion,
   keysVersion,
-  literals: (values) => values.map(({ value }) => literalOf(value)).join(" || ',' || "),
+  literals: encodeImage,
   text,
   triggerBody: (body) => `when exists ${branch} begin ${body.join('; ')}; end`,
   guardBody: (table, keys) => lockCheckingBody(table, keys, text),

@@ -7,16 +7,21 @@
  * global lock on them.
  */
 import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
-import { withReserve } from '@lockstep/drivers/internal'
+import { hexLiteral, withReserve } from '@lockstep/drivers/internal'
 import { TxError } from '../../core/tx-error.ts'
 import { withQueryTimeout } from '../query-timeout.ts'
 import { isRowLocked, whenUnlocked } from '../lock-wait.ts'
-import { isOwnBranch, type Reader } from '../undecided/reader.ts'
+import type { Send } from '../undecided/checked-statement.ts'
+import { isOtherBranch, type Reader } from '../undecided/reader.ts'
+import { inBackticks } from '../undecided/tokens.ts'
 import type { UndecidedCheck } from '../undecided/undecided-check.ts'
 import type { SentStatement } from '../undecided/undo-log.ts'
-import { mysqlUndecidedCheck, queuedMs } from './mysql-undo-log.ts'
+import { findHeldLock } from './held-rows.ts'
+import { unlimited } from './mysql-change-query.ts'
+import { mysqlUndecidedCheck } from './mysql-check.ts'
+import { queuedMs } from './mysql-undo-log.ts'
 
-/** Beyond this many rows, a transaction waits for every global lock of the database. */
+/** Beyond this many rows, only the database is recorded. */
 const rowsMax = 1_000
 
 /** One row, or without a table the whole database. */
@@ -50,10 +55,10 @@ export class GlobalLockCheck {
   readonly #undecided: UndecidedCheck
   #isRecording = false
 
-  constructor(driver: SqlDriver, connection: SqlConnection, branch: string | undefined) {
+  constructor(driver: SqlDriver, connection: SqlConnection, reader: Reader) {
     this.#driver = driver
     this.#connection = connection
-    this.#reader = { id: branch }
+    this.#reader = reader
     this.#undecided = mysqlUndecidedCheck(driver, connection, this.#reader)
   }
 
@@ -62,7 +67,7 @@ export class GlobalLockCheck {
    *
    * @throws {TxError} `row-locked`.
    */
-  async run<Result>(statement: SentStatement, send: () => Promise<Result>): Promise<Result> {
+  async run<Result>(statement: SentStatement, send: Send<Result>): Promise<Result> {
     if (!this.#isRecording) await this.#startRecording()
     return await this.#undecided.run(statement, send)
   }
@@ -108,23 +113,24 @@ export class GlobalLockCheck {
     const isWide = writes.some(({ table }) => table === undefined)
     const rows = isWide ? [] : writes.flatMap(({ table = '', key = '' }) => [table, key])
     const where = isWide ? 'true' : writes.map(() => 'relation = ? and row_key = ?').join(' or ')
-    // The limit overrides the `sql_select_limit` of the connection.
-    const sql = `select branch, min(concat('the row ', row_key, ' of ', relation)) as place
-      from \`${writes[0]?.database.replaceAll('`', '``')}\`.lockstep_change where ${where} group by branch
-      limit ${Number.MAX_SAFE_INTEGER}`
+    const database = writes[0]?.database ?? ''
+    const isByKeys = this.#reader.globalLockCheck === 'keys'
+    const sql = `select branch, relation, min(row_key) as row_key from ${inBackticks(database)}.lockstep_change
+      where (${where}) and ${isOtherBranch(this.#reader, hexLiteral)} group by branch, relation ${unlimited}`
     // A lock that appears after the first check is on another row.
     let holders: ReadonlySet<unknown> | undefined
     const run = async (): Promise<void> => {
       const found = await withQueryTimeout(withReserve(this.#driver, queuedMs).query(sql, rows))
-      const locks = found.rows.filter(
-        ({ branch }) => holders?.has(branch) ?? !isOwnBranch(this.#reader, String(branch)),
-      )
+      const locks = found.rows.filter(({ branch }) => holders?.has(branch) ?? true)
       holders = new Set(locks.map(({ branch }) => branch))
-      const [lock] = locks
+      const lock = isWide && isByKeys ? await findHeldLock(this.#driver, database, locks) : locks[0]
       if (lock === undefined) return
-      const why = isWide ? `, which a cascade or a change of over ${rowsMax} rows may reach` : ''
-      const text = `${lock['branch']} has the global lock of ${lock['place']}${why}`
-      throw new TxError('row-locked', text)
+      const choice = isByKeys
+        ? ''
+        : ". With globalLockCheck: 'keys', only the rows that it has locked count"
+      const why = `, which a cascade or a change of over ${rowsMax} rows may reach${choice}`
+      const text = `${lock['branch']} has the global lock of the row ${lock['row_key']} of ${lock['relation']}`
+      throw new TxError('row-locked', isWide ? text + why : text)
     }
     await whenUnlocked({ run, isLocked: isRowLocked }, {})
   }

@@ -49,6 +49,11 @@ function expanded(
     : statement
 }
 
+/** ORMs pass an object with options, such as `rowsAsArray`, in the place of the SQL. */
+function withText(statement: unknown, sql: string): string {
+  return typeof statement === 'string' ? sql : { ...Object(statement), sql, values: undefined }
+}
+
 /**
  * The session of one transaction on a connection. It needs an `earlyEndCheck` unless the server or AT refuses
  * the statements that would end the transaction.
@@ -68,13 +73,16 @@ export function guardedSession<Connection extends MysqlConnection>(
     onStatement?.(sqlOf([sql]))
     return guard.run(async () => {
       await earlyEndCheck?.beforeStatement(sqlOf([sql]))
-      const send = (): ReturnType<MysqlConnection['query']> => {
-        if (method === 'execute') notePrepared(connection, sql)
-        return connection[method](sql, values)
-      }
       const given: unknown = values ?? Reflect.get(Object(sql), 'values')
-      const statement = { sql: sqlOf([sql]), values: given, isPrepared: method === 'execute' }
-      const result = await (locks?.run(expanded(statement, connection), send) ?? send())
+      const own = { sql: sqlOf([sql]), values: given, isPrepared: method === 'execute' }
+      const statement = locks === undefined ? own : expanded(own, connection)
+      const send = (rewritten?: string): ReturnType<MysqlConnection['query']> => {
+        const [sent, bound] =
+          rewritten === undefined ? [sql, values] : [withText(sql, rewritten), statement.values]
+        if (method === 'execute') notePrepared(connection, sent)
+        return connection[method](sent, bound)
+      }
+      const result = await (locks?.run(statement, send) ?? send())
       earlyEndCheck?.afterStatement(result[0])
       return result
     })

@@ -1,4 +1,4 @@
-import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
+import { type SqlConnection, type SqlDriver, sqlFailureOf } from '@lockstep/drivers'
 import { withCallerReserve } from '@lockstep/drivers/internal'
 import { type Milliseconds, orAborted } from '@lockstep/process'
 import { withQueryTimeout } from '../query-timeout.ts'
@@ -8,15 +8,16 @@ import { interrupt } from '../interrupt.ts'
 import { isRowLocked } from '../lock-wait.ts'
 import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../port.ts'
 import { StatementGuard } from '../statement-guard.ts'
+import { isCausedByRows } from '../undecided/checked-statement.ts'
 import { EarlyEndCheck } from './early-end-check.ts'
 import { GlobalLockCheck } from './global-locks.ts'
+import { mysqlUndecidedCheck } from './mysql-check.ts'
 import {
   guardedSession,
   type MysqlConnection,
   type MysqlSession,
   type MysqlSource,
 } from './mysql-session.ts'
-import { mysqlUndecidedCheck } from './mysql-undo-log.ts'
 
 const dialect: SqlDialect = {
   now: 'unix_timestamp()',
@@ -30,7 +31,7 @@ const dialect: SqlDialect = {
   isName: (text) => text.length <= 191 && /^\p{ASCII}*$/u.test(text),
 }
 
-/** An AT statement that waits is repeated often, and should not need a new connection each time. */
+/** An AT statement often waits or meets a duplicate key, and should not need a new connection each time. */
 const endRecording = 'set @lockstep_branch = null'
 
 /** Local transactions in MariaDB or MySQL, by a pool of `mysql2/promise`. */
@@ -59,7 +60,7 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
   transaction<Value>(
     timeoutMs: Milliseconds,
     work: (session: MysqlSession<Connection>, run: Statement) => Promise<Value>,
-    { branch, heard: onStatement, isAt = false, kept, reader }: LocalUse = {},
+    { branch, heard: onStatement, isAt = false, kept, reader, globalLockCheck }: LocalUse = {},
   ): Promise<Value> {
     return withBranchDeadline(branch ?? { timeoutMs }, async (deadline) => {
       await orAborted(checkMysqlServer(this.builtOn), deadline)
@@ -68,7 +69,9 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
         connectionTo(this.builtOn, deadline, branch)
       const connection = await (kept?.lend(connect) ?? connect())
       const guard = new StatementGuard()
-      const locks = isAt ? undefined : new GlobalLockCheck(this.builtOn, connection, branch?.id)
+      const locks = isAt
+        ? undefined
+        : new GlobalLockCheck(this.builtOn, connection, { id: branch?.id, globalLockCheck })
       const earlyEndCheck = isAt ? undefined : new EarlyEndCheck(connection)
       const run: Statement = async (sql, values) =>
         (await guard.run(() => connection.query(sql, values?.map(String)))).rows
@@ -101,7 +104,7 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
         // The server rolls back what a closed connection left. After a failure or a timeout, the work could
         // not reset its variables.
         if (guard.isBusy) await interrupt(this.builtOn, connection)
-        else if (isAt && isRowLocked(error) && !deadline.aborted)
+        else if (isAt && isOrdinaryFailure(error) && !deadline.aborted)
           await rollBack(connection, completion, endRecording)
         else if (guard.hasFailed || deadline.aborted) connection.release(true)
         else await rollBack(connection, completion)
@@ -109,6 +112,10 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
       }
     })
   }
+}
+
+function isOrdinaryFailure(error: unknown): boolean {
+  return isRowLocked(error) || isCausedByRows(error) || sqlFailureOf(error) === 'conflict'
 }
 
 async function rollBack(

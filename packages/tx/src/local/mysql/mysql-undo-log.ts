@@ -12,82 +12,48 @@ import {
   withReserve,
 } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
-import { withQueryTimeout } from '../query-timeout.ts'
-import { matchingLiterals } from '../undecided/literal-matching.ts'
-import { bare, inBackticks } from '../undecided/tokens.ts'
-import type { Reader } from '../undecided/reader.ts'
-import { UndecidedCheck } from '../undecided/undecided-check.ts'
+import { queryTimeoutMs, withQueryTimeout } from '../query-timeout.ts'
+import { bindPositionally } from '../undecided/parameters.ts'
+import { isOtherBranch, type Reader } from '../undecided/reader.ts'
+import { inBackticks } from '../undecided/tokens.ts'
 import {
-  type LogState,
-  pendingChangeOf,
-  type RowImage,
+  type Activity,
+  type BranchChanges,
+  branchChangesOf,
+  type ChangeQuery,
+  type LockedTable,
   type RowTest,
   type SentStatement,
-  type Shape,
-  type ShapeColumn,
   type UndoLog,
 } from '../undecided/undo-log.ts'
-import { tracePrefixOf } from './rollback-traces.ts'
+import { changeQuery, isTraceSince, ownTable, unlimited } from './mysql-change-query.ts'
+import { encodeImage } from './mysql-images.ts'
+import { type MysqlShape, readRoutines, readShape } from './mysql-shapes.ts'
 
 /** The pool may be full of transactions that each need the second connection. */
 export const queuedMs: Milliseconds = 10
 /** A test that reads a table may queue behind a migration, which waits for the tested transaction. */
 const testMs: Milliseconds = 1_000
-const batchSize = 250
-/** This overrides the `sql_select_limit` of the connection. */
-const unlimited = `limit ${Number.MAX_SAFE_INTEGER}`
+/** The warning for a test that compares the name of an enum's value with a number. Its result is then wrong. */
+const truncatedValue = '1292'
 
 type Client = Record<
   'query' | 'execute',
-  (options: object, values: unknown) => Promise<readonly [readonly unknown[][]]>
+  (options: object, values: unknown) => Promise<readonly [readonly TextRow[]]>
 >
 
-interface MysqlShape extends Shape {
-  /** Another mode's account needs no right on the markers. */
-  readonly seesMarkers?: boolean
-}
-
-/** The check for the transaction on a connection. */
-export function mysqlUndecidedCheck(
-  driver: SqlDriver,
-  connection: SqlConnection,
-  reader: Reader,
-): UndecidedCheck {
-  return new UndecidedCheck(
-    {
-      log: new MysqlUndoLog(driver, connection, reader.at === undefined),
-      locksDuplicates: true,
-      hasFoundRow(result, { kind }) {
-        const [found] = result as readonly [
-          { readonly affectedRows?: number; readonly info?: string },
-        ]
-        // An aggregate has a row even if nothing matches. AT follows a read with an update, which tells.
-        if (Array.isArray(found)) return found.length > 0
-        // An upsert that leaves its row as it is may count 1, and MariaDB runs no trigger for it.
-        if (kind === 'upsert') return found.affectedRows === 2
-        return Number(found.affectedRows) > 0 || /^Rows matched: [1-9]/.test(found.info ?? '')
-      },
-      // A release would change what `row_count()` tells the application.
-      savepoint: async (action) =>
-        action === 'release' ||
-        (await connection.query(
-          `${action === 'set' ? '' : 'rollback to '}savepoint lockstep_check`,
-        )),
-    },
-    reader,
-  )
-}
-
 /** Another mode reads on a second connection: its own snapshot may be too old, and must not be fixed by us. */
-class MysqlUndoLog implements UndoLog {
+export class MysqlUndoLog implements UndoLog<MysqlShape> {
   readonly driver: SqlDriver
   readonly isOutside: boolean
   readonly #connection: SqlConnection
+  readonly #reader: Reader
 
-  constructor(driver: SqlDriver, connection: SqlConnection, isOutside: boolean) {
+  constructor(driver: SqlDriver, connection: SqlConnection, reader: Reader) {
     this.driver = driver
-    this.isOutside = isOutside
+    this.isOutside = reader.at === undefined
     this.#connection = connection
+    this.#reader = reader
   }
 
   /** This reads no row, so it fixes no snapshot, and a database without AT needs no second connection. */
@@ -103,93 +69,109 @@ class MysqlUndoLog implements UndoLog {
     }
   }
 
-  async shapeOf(name: readonly string[]): Promise<MysqlShape | undefined> {
-    const schema = name.length > 1 ? hexLiteral(bare(name.at(-2))) : 'database()'
-    const about = (view: string, table = bare(name.at(-1))): string =>
-      `from information_schema.${view} where table_schema = ${schema} and table_name = ${hexLiteral(table)}`
-    const [table] = await this.#rows(`select table_schema as home, table_name as name,
-      (select view_definition ${about('views')}) as definition,
-      (select count(*) ${about('tables', 'lockstep_change')}) as has_log,
-      (select count(*) ${about('tables', 'lockstep_branch')}) as has_markers ${about('tables')}`)
-    if (table === undefined) return undefined
-    const columns =
-      await this.#rows(`select column_name as name, data_type as type, collation_name as collated,
-      character_set_name as charset, column_default as fallback, length(generation_expression) as computed,
-      column_type as declared ${about('columns')} order by ordinal_position`)
-    const parts =
-      await this.#rows(`select index_name as id, if(sub_part is null, column_name, null) as name
-      ${about('statistics')} and non_unique = 0 order by index_name <> 'PRIMARY'`)
-    const { home, definition = null } = table
-    return {
-      schema: String(home),
-      name: String(table['name']),
-      columns: columns.map(columnOf),
-      keys: [...new Set(parts.map(({ id }) => id))].map((id) =>
-        parts.filter((one) => one['id'] === id).map((one) => one['name'] ?? null),
-      ),
-      isEnabled: table['has_log'] === '1' && definition === null,
-      seesMarkers: table['has_markers'] === '1',
-      definition,
-    }
+  shapeOf(name: readonly string[]): Promise<MysqlShape | undefined> {
+    return readShape((sql) => this.#rows(sql), name)
   }
 
-  async state(tables: readonly MysqlShape[], since: string | undefined): Promise<LogState> {
-    const selects = tables.flatMap(({ schema = '', name, seesMarkers }, at) => {
-      const prefix = tracePrefixOf(hexLiteral(name))
-      const changes = `select 'change', ${at}, position, branch, ${prefix}, row_key, image_before, image_after
-        from ${inBackticks(schema)}.lockstep_change where relation = ${hexLiteral(name)}`
-      const markers = `select 'trace', ${at}, null, branch, null, null, null, null from ${inBackticks(schema)}.lockstep_branch
-        where state = 'rolled-back' and changed >= ${since ?? 'unix_timestamp()'} and instr(branch, ${prefix}) = 1`
-      return seesMarkers === true ? [changes, markers] : [changes]
+  routines(names: readonly string[]): Promise<readonly string[]> {
+    return readRoutines((sql) => this.#rows(sql), names)
+  }
+
+  async activity(tables: readonly MysqlShape[], since = 'unix_timestamp()'): Promise<Activity> {
+    const flags = tables.map((shape, at) => {
+      const traces = `exists (select 1 from ${ownTable(shape, 'branch')} where ${isTraceSince(shape, since)})`
+      return `exists (select 1 ${this.#locksOf(shape)}) or ${shape.seesMarkers ? traces : 'false'} as table${at}`
     })
-    const rows =
-      await this.#rows(`select 'time' as kind, 0 as item, unix_timestamp() as position, null as branch, null as prefix,
-      null as row_key, null as image_before, null as image_after union all ${selects.join(' union all ')}`)
-    const of = (wanted: string): readonly TextRow[] => rows.filter(({ kind }) => kind === wanted)
+    const [row = {}] = await this.#rows(`select unix_timestamp() as time, ${flags.join(', ')}`)
     return {
-      time: String(Number(of('time')[0]?.['position'])),
-      changes: of('change').map((row) =>
-        pendingChangeOf({ ...row, relation: tables[Number(row['item'])]?.name ?? '' }),
-      ),
-      traces: of('trace').map(({ branch }) => String(branch)),
-      pendingTraces: of('change').map(({ prefix, position }) => `${prefix}${position}`),
+      time: String(Number(row['time'])),
+      relations: tables.map(({ name }, at) => (row[`table${at}`] === '1' ? [name] : [])),
     }
   }
 
-  async haveCommitted(
-    { schema = '', seesMarkers }: MysqlShape,
-    branches: readonly string[],
-  ): Promise<boolean> {
-    const sql = `select 1 from ${inBackticks(schema)}.lockstep_branch
-      where state = 'committed' and branch in (${branches.map(hexLiteral).join()})`
-    return seesMarkers === true && (await this.#rows(sql)).length === branches.length
+  async changes(
+    query: ChangeQuery<MysqlShape>,
+    statement: SentStatement,
+  ): Promise<readonly BranchChanges[] | undefined> {
+    const { test } = query
+    const values: unknown[] = []
+    const sql = changeQuery(query, this.#isOther, () =>
+      bindPositionally(test?.condition ?? ['true'], statement, values),
+    )
+    const rows = await (test === undefined
+      ? this.#rows(sql)
+      : this.#attempt(test, { ...statement, sql, values }))
+    return rows?.map(branchChangesOf)
   }
 
-  async matching(
-    test: RowTest,
-    images: readonly RowImage[],
-    { values, isPrepared = false }: SentStatement,
-  ): Promise<readonly RowImage[] | undefined> {
+  async openAmong(shape: MysqlShape, branches: readonly string[]): Promise<readonly string[]> {
+    const rows = await this.#rows(`select distinct branch from ${ownTable(shape, 'change')}
+      where branch in (${branches.map(hexLiteral).join()})`)
+    return rows.map(({ branch }) => String(branch))
+  }
+
+  async haveCommitted(shape: MysqlShape, branches: readonly string[]): Promise<boolean> {
+    const sql = `select 1 from ${ownTable(shape, 'branch')}
+      where state = 'committed' and branch in (${branches.map(hexLiteral).join()})`
+    return shape.seesMarkers && (await this.#rows(sql)).length === branches.length
+  }
+
+  rowKey({ shape, alias }: LockedTable<MysqlShape>): string {
+    const values = shape.columns
+      .filter(({ isKey }) => isKey)
+      .map(({ name, type }) => ({ value: `${alias}.${inBackticks(name)}`, type }))
+    return `convert(${encodeImage(values)} using ascii) collate ascii_bin`
+  }
+
+  hasKeyAmong(_: LockedTable<MysqlShape>, keys: readonly string[]): string {
+    return `lockstep_key in (${listOf(keys)})`
+  }
+
+  /** Another mode cannot read the locks within its statement. It lists them once it has met one. */
+  async isUnlocked(table: LockedTable<MysqlShape>, hasMetLock: boolean): Promise<string> {
+    const [{ shape }, key] = [table, this.rowKey(table)]
+    if (!this.isOutside)
+      return `(select 1 from ${ownTable(shape, 'change')}
+        where relation = ${hexLiteral(shape.name)} and row_key = ${key} and branch <> @lockstep_branch limit 1) is null`
+    const rows = hasMetLock
+      ? await this.#rows(`select distinct row_key ${this.#locksOf(shape)}`)
+      : []
+    const keys = rows.map((row) => String(row['row_key']))
+    return keys.length === 0 ? 'true' : `${key} not in (${listOf(keys)})`
+  }
+
+  get #isOther(): string {
+    return isOtherBranch(this.#reader, hexLiteral)
+  }
+
+  #locksOf(shape: MysqlShape): string {
+    return `from ${ownTable(shape, 'change')} where relation = ${hexLiteral(shape.name)} and ${this.#isOther}`
+  }
+
+  /** Runs a query with the application's values, bound as in its own statement. `undefined` if that fails. */
+  async #attempt(
+    { columns, reads, limit }: RowTest,
+    { sql, values, isPrepared = false }: SentStatement,
+  ): Promise<readonly TextRow[] | undefined> {
     const { autocommits } = await this.driver.defaults()
     const second = this.isOutside
       ? await withQueryTimeout(withReserve(this.driver, queuedMs).connect())
       : undefined
-    const client = (second ?? this.#connection).client as Client
-    const hasEnum = [...test.columns].some(({ isEnum }) => isEnum)
+    const connection = second ?? this.#connection
+    const client = connection.client as Client
+    const options = { sql: `${sql} ${unlimited}`, rowsAsArray: false, nestTables: false }
+    const timeoutMs = reads.length > 0 || limit !== undefined ? testMs : queryTimeoutMs
     try {
-      const found = await matchingLiterals(test, images, values, batchSize, async (sql, bound) => {
-        const options = { sql, rowsAsArray: true, nestTables: false }
-        if (isPrepared) notePrepared(client, options)
-        const request = client[isPrepared ? 'execute' : 'query'](options, bound)
-        const [rows] = await (second === undefined ? request : withQueryTimeout(request, testMs))
-        if (hasEnum && (await hasWarned(second ?? this.#connection)))
-          return images.map((_, index) => index)
-        return rows.map(([index]) => index)
-      })
+      if (isPrepared) notePrepared(client, options)
+      const request = client[isPrepared ? 'execute' : 'query'](options, values)
+      const [rows] = await (second === undefined ? request : withQueryTimeout(request, timeoutMs))
+      const isWrong =
+        [...columns].some(({ isEnum }) => isEnum) && (await hasWarning(connection, truncatedValue))
       second?.release(!autocommits)
-      return found
+      return isWrong ? undefined : rows
     } catch (error) {
-      second?.release(true)
+      const isRejected = String(Reflect.get(Object(error), 'sqlState')).startsWith('42')
+      second?.release(!isRejected || !autocommits)
       // After a deadlock, the connection's transaction is gone.
       if (sqlFailureOf(error) === 'conflict') throw error
       return undefined
@@ -202,46 +184,13 @@ class MysqlUndoLog implements UndoLog {
   }
 }
 
-/** The server warns when a test compares the name of an enum's value with a number. Its result is then wrong. */
-async function hasWarned(connection: SqlConnection): Promise<boolean> {
-  const { rows } = await withQueryTimeout(connection.query(`show warnings ${unlimited}`))
-  return rows.some((row) => row['Code'] === '1292')
+/** A key consists of numbers and hexadecimal strings, so it has no backslash and no `?`. */
+function listOf(keys: readonly string[]): string {
+  return keys.map((key) => `'${key.replaceAll("'", "''")}'`).join()
 }
 
-const castTypes: ReadonlyMap<unknown, string> = new Map([
-  ['date', 'date'],
-  ['time', 'time(6)'],
-  ['datetime', 'datetime(6)'],
-  ['timestamp', 'datetime(6)'],
-  ['float', 'double'],
-  ['double', 'double'],
-  ['uuid', 'uuid'],
-  ['inet4', 'inet4'],
-  ['inet6', 'inet6'],
-])
-
-function columnOf({
-  name,
-  type,
-  collated,
-  charset,
-  fallback,
-  computed,
-  declared,
-}: TextRow): ShapeColumn {
-  const isStored = !(Number(computed) > 0)
-  return {
-    name: String(name),
-    isStored,
-    // An enum's name that spells a number is compared with one without a warning.
-    isComparable: isStored && !/^(?:json|set|enum.*[(,]'[-+\d.' ])/.test(String(declared)),
-    isEnum: type === 'enum',
-    roundsTo:
-      /^(?:date|decimal)\S*/.exec(String(declared).replace('timestamp', 'datetime'))?.[0] ?? null,
-    isFresh: isStored && /^NULL$|uuid|nextval/.test(fallback ?? 'NULL'),
-    typed(literal) {
-      if (castTypes.has(type)) return `cast(${literal} as ${castTypes.get(type)})`
-      return collated ? `convert(${literal} using ${charset}) collate ${collated}` : literal
-    },
-  }
+/** Whether the connection's last statement has caused a warning with this code. */
+export async function hasWarning(connection: SqlConnection, code: string): Promise<boolean> {
+  const { rows } = await withQueryTimeout(connection.query(`show warnings ${unlimited}`))
+  return rows.some((row) => row['Code'] === code)
 }

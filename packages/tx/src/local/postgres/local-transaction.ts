@@ -24,6 +24,7 @@ export interface LocalOptions {
   readonly branch?: BranchWait | undefined
   /** Set for an AT branch. */
   readonly at?: AtOptions
+  readonly globalLockCheck?: Reader['globalLockCheck']
   /** By default that of the database. */
   readonly isolation?: 'read committed'
   /** Statements that follow `begin` immediately. */
@@ -82,7 +83,8 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     deadline: Signal,
     options: LocalOptions,
   ): Promise<LocalTransaction<Connection>> {
-    const { id, timeoutMs, isolation, settings = [], branch } = options
+    const { id, timeoutMs, isolation, settings = [], branch, at } = options
+    const { globalLockCheck } = at ?? options
     const findStatement = await statementFinder()
     const { isDurable } = await orAborted(driver.defaults(), deadline)
     const limit = Math.min(Math.max(1, Math.ceil(timeoutMs)), timeoutMsMax)
@@ -101,7 +103,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
         id,
         opening,
         limit,
-        reader: { id: branch?.id, at: options.at },
+        reader: { id: branch?.id, at, globalLockCheck },
       })
     } catch (error) {
       pooled.release(true)
@@ -165,15 +167,15 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     const sql = sqlOf(statement)
     const refusal = this.refusalOf(sql)
     if (refusal !== undefined) return inQueryForm(statement, Promise.reject(refusal))
-    if (this.#queue === undefined && !mayWriteOrLock(sql))
+    if (this.#queue === undefined && !mayWriteOrLock(sql, 'postgres'))
       return this.connection.query(...statement)
     return withQueryForms((...plain) => this.#enqueue(plain as typeof statement))(...statement)
   }
 
   #enqueue(statement: Parameters<PostgresConnection['query']>): Promise<unknown> {
     const run = (): Promise<unknown> =>
-      this.checked(statement, () =>
-        this.#isAbandoned ? Promise.reject(this.endedError()) : this.connection.query(...statement),
+      this.checked(statement, (sent) =>
+        this.#isAbandoned ? Promise.reject(this.endedError()) : this.connection.query(...sent),
       )
     const result = this.#queue?.then(run) ?? run()
     const leave = (): void => {

@@ -4,25 +4,21 @@ import type { Milliseconds } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import { isRowLocked } from '../lock-wait.ts'
 import { withQueryTimeout } from '../query-timeout.ts'
+import type { Attempts } from '../undecided/attempts.ts'
 import type { Reader } from '../undecided/reader.ts'
-import { mayWriteOrLock, refuseUndecided, UndecidedCheck } from '../undecided/undecided-check.ts'
+import { UndecidedCheck } from '../undecided/undecided-check.ts'
 import { type LogRunner, PostgresUndoLog } from './postgres-undo-log.ts'
 
-/** Runs a statement, in any form of `pg` without a callback, by `send`. */
-export type CheckedRun = (
-  statement: readonly unknown[],
-  send: () => Promise<unknown>,
+/** Runs a statement, in any form of `pg` without a callback. `send` gets it, or the same with another text. */
+export type CheckedRun = <Given extends readonly unknown[]>(
+  statement: Given,
+  send: (statement: Given) => Promise<unknown>,
+  attempts?: Attempts,
 ) => Promise<unknown>
 
 /** A pooler may have no second connection while the failed transaction keeps its own. */
 const outsideMs: Milliseconds = 2_000
 const queuedMs: Milliseconds = 10
-
-const savepoints = {
-  set: 'savepoint',
-  rollback: 'rollback to savepoint',
-  release: 'release savepoint',
-}
 
 /** The SQLSTATE for a row that another transaction has changed, and has not ended. */
 export const lockedState = 'LS001'
@@ -34,32 +30,49 @@ export function postgresCheck(driver: SqlDriver, own: LogRunner, reader: Reader)
     execute: (...sent) =>
       withQueryTimeout(withReserve(driver, queuedMs).execute(...sent), outsideMs),
   }
-  const log = new PostgresUndoLog(driver, own, reader.at === undefined ? 'other mode' : 'at')
   const check = new UndecidedCheck(
     {
-      log,
-      logAfterFailure: new PostgresUndoLog(driver, outside, 'outside'),
+      log: new PostgresUndoLog(driver, own, reader, 'within'),
+      logAfterFailure: new PostgresUndoLog(driver, outside, reader, 'outside'),
       locksDuplicates: false,
-      hasFoundRow: (result) => Reflect.get(Object(result), 'rowCount') !== 0,
-      savepoint: (action) => own.query(`${savepoints[action]} lockstep_check`),
+      countRows,
+      query: (sql) => own.query(sql),
     },
     reader,
   )
-  return async (given, send) => {
+  return async (given, send, attempts) => {
     const config = Object(given[0]) as { readonly values?: unknown }
     const statement = { sql: sqlOf(given), values: given[1] ?? config.values }
     try {
-      if (driver.isPool && !('submit' in config)) return await check.run(statement, send)
-      if (driver.isPool) await check.before(statement)
-      else if (mayWriteOrLock(statement.sql) && (await check.isNeeded()))
-        await refuseUndecided(log, reader, statement)
-      return await send()
+      return await check.run(
+        statement,
+        (text) => send(text === undefined ? given : withText(given, text)),
+        { attempts, isCursor: 'submit' in config },
+      )
     } catch (error) {
       if (!isRowLocked(error)) throw error
       const raised = await raiseLocked(own, messageOf(error))
       throw reader.at === undefined ? raised : error
     }
   }
+}
+
+/** PGlite counts only changed rows. A script has a list of results, and is taken to have found a row. */
+function countRows(result: unknown): number {
+  const { rowCount, affectedRows, rows } = Object(result) as {
+    readonly rowCount?: number | null
+    readonly affectedRows?: number
+    readonly rows?: readonly unknown[]
+  }
+  return Math.max(rowCount ?? affectedRows ?? 1, rows?.length ?? 0)
+}
+
+/** A prepared statement has one text for each name, so this one has no name. */
+function withText<Given extends readonly unknown[]>(given: Given, text: string): Given {
+  const [sql, ...rest] = given
+  const { values } = Object(sql) as { readonly values?: unknown }
+  const config = typeof sql === 'string' ? text : { ...Object(sql), text, values, name: undefined }
+  return [config, ...rest] as readonly unknown[] as Given
 }
 
 /** Fails as a trigger does, so that work which catches the error cannot commit the statement. Returns that error. */

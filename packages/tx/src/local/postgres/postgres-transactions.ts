@@ -35,11 +35,16 @@ export class PostgresTransactions<Connection extends PostgresConnection = Postgr
   transaction<Value>(
     timeoutMs: Milliseconds,
     work: (session: PostgresSession<Connection>, run: Statement) => Promise<Value>,
-    { branch, heard: onStatement }: LocalUse = {},
+    { branch, heard: onStatement, globalLockCheck }: LocalUse = {},
   ): Promise<Value> {
     const id = 'the local transaction of this session'
     return withBranchDeadline(branch ?? { timeoutMs }, async (deadline) => {
-      const local = await LocalTransaction.begin(this.builtOn, deadline, { id, timeoutMs, branch })
+      const local = await LocalTransaction.begin(this.builtOn, deadline, {
+        id,
+        timeoutMs,
+        branch,
+        globalLockCheck,
+      })
       const query = (...statement: Parameters<PostgresConnection['query']>): unknown => {
         onStatement?.(sqlOf(statement))
         return local.run(...statement)

@@ -120,16 +120,21 @@ function subqueryConditionsOf(
   })
 }
 
-/**
- * A condition for each unique key of each written row, which selects the row that it would duplicate. An empty
- * one selects all rows.
- */
+/** Selects the row that a written row would duplicate in one unique key. */
+interface Duplicate {
+  /** An empty one selects all rows. */
+  readonly condition: Fragment
+  /** Whether it has each part of the key. */
+  readonly isExact: boolean
+}
+
+/** The duplicates of each unique key of each written row. */
 export function duplicatesOf(
   source: Source,
   shape: Shape,
   shapes: Shapes,
   quote: (name: string) => string,
-): readonly Fragment[] {
+): readonly Duplicate[] {
   const { columns = shape.columns.map(({ name }) => name), rows = [] } = source.written ?? {}
   const indexOf = (name: string | null): number =>
     columns.findIndex((one) => isAlike(one, name ?? ''))
@@ -155,7 +160,7 @@ export function duplicatesOf(
       const equations = values.flatMap((value, at) =>
         isConstant(value, source, shapes) ? [equation(key[at] ?? '', value)] : [],
       )
-      return [joined(equations, 'and')]
+      return [{ condition: joined(equations, 'and'), isExact: equations.length === key.length }]
     }),
   )
 }

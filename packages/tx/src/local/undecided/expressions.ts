@@ -6,7 +6,7 @@ import type { Shape, ShapeColumn } from './undo-log.ts'
 export type Shapes = ReadonlyMap<Source, Shape>
 
 /** The keywords, types and functions before a parenthesis that have no effect, and read no state of a connection. */
-const harmless: ReadonlySet<string> = new Set(
+export const harmless: ReadonlySet<string> = new Set(
   `and or not in any all some exists between like when then else case select from where on join using as by row values
   cast convert char varchar binary decimal numeric datetime timestamp date time interval coalesce ifnull nullif if iif
   abs mod round floor ceil least greatest min max sum count avg lower upper trim concat length char_length substr
@@ -16,6 +16,8 @@ const harmless: ReadonlySet<string> = new Set(
   ),
 )
 const unrepeatable = /^(?:@|next|for|lock|rowid|_rowid_?|oid|ctid|xmin|default|\(|\))$/
+const stateful =
+  /^(?:rand(?:om)?|sleep|benchmark|last_insert_\w+|connection_id|found_rows|row_count|(?:next|curr|last|set)val|set_config|\w+_lock|pg_\w+)$/
 const clock = /^(?:now|curdate|current_date|current_timestamp)$/
 const logical = /^(?:or|xor|not|is|in|like|between|any|all|some|collate|as|distinct|[<>=!&|]+)$/
 
@@ -54,6 +56,14 @@ export function isRepeatable(tokens: Tokens): boolean {
   return tokens.every(({ type, word, children }, at) => {
     const isCall = type === 'name' && tokens[at + 1]?.type === 'group'
     return isCall ? harmless.has(word) : !unrepeatable.test(word) && isRepeatable(children)
+  })
+}
+
+/** Whether an expression is free of variables and of the server's functions that depend on a connection or on chance. */
+export function isStateless(tokens: Tokens): boolean {
+  return tokens.every(({ word, children }, at) => {
+    const isCall = tokens[at + 1]?.type === 'group'
+    return !unrepeatable.test(word) && !(isCall && stateful.test(word)) && isStateless(children)
   })
 }
 

@@ -1,31 +1,32 @@
-/** Works out on which rows of AT's tables a statement depends. */
+/** Works out on which rows of AT's tables a statement depends, and whether it can be repeated. */
 import type { SqlDialect } from '@lockstep/drivers'
+import { maskSql } from '../masked-sql.ts'
+import { findSelectClauses, findSkippingClauses, type SelectClauses } from '../select-clauses.ts'
+import { joinedConditionsOf, keyFiltersOf } from './conditions.ts'
 import {
-  type Condition,
-  duplicatesOf,
-  joined,
-  joinedConditionsOf,
-  keyFiltersOf,
-  ownFiltersOf,
-} from './conditions.ts'
-import { mentionsIn, type Shapes } from './expressions.ts'
+  type Analysis,
+  byConditions,
+  byDuplicates,
+  byKeys,
+  type Dependency,
+} from './dependencies.ts'
+import { type Code, type Effects, findEffects, type FindRoutines } from './effects.ts'
+import type { Shapes } from './expressions.ts'
+import { isLimited } from './limits.ts'
 import { type Source, sourcesOf } from './sources.ts'
-import { inBackticks, isAlike, splitAt, type Tokens, tokensOf } from './tokens.ts'
-import type { RowTest, SentStatement, Shape } from './undo-log.ts'
+import { splitAt, tokensOf } from './tokens.ts'
+import type { LockedTable, SentStatement, Shape } from './undo-log.ts'
+import { shapesOf } from './views.ts'
 
-/** Rows of one table. */
-export interface Dependency {
-  readonly shape: Shape
-  /** Each selects them, the most exact one first. `reads` names the other tables that it needs. Without one, all rows count. */
-  readonly tests: readonly (RowTest & { readonly reads: readonly string[] })[]
-  /** Whether the statement locks them. Then it blocks the rollback that it waits for. */
-  readonly isLocked: boolean
-  readonly skipsLocked?: boolean
+/** A locking query within a statement. */
+interface LockingQuery {
+  readonly clauses: SelectClauses
+  readonly tables: readonly LockedTable[]
 }
 
 export interface Plan {
   /**
-   * - `row`: it changes the one row with a given key, or none.
+   * - `row`: it changes the one row with a given key, or has no effect.
    * - `locked-row`: it reads and locks such a row.
    * - `upsert`: it inserts or updates such a row.
    * - `rows`: any other single statement.
@@ -37,20 +38,33 @@ export interface Plan {
   readonly duplicates: readonly Dependency[]
   /** How many rows it lists, if it is an insert that reads no table. */
   readonly insertedRows: number | undefined
-  /** The names of the tables that it may change. */
+  /** The names of the tables that it may change, as far as the catalog has them. */
   readonly changes: readonly string[]
+  /** Whether it may change anything, also a temporary table or through a routine. */
+  readonly mayWrite: boolean
+  readonly effects: Effects
+  /** Set if only its result tells which rows it has locked. */
+  readonly returning: LockingQuery | undefined
+  /** Its query with `SKIP LOCKED`. */
+  readonly skipping: LockingQuery | undefined
 }
 
-type ShapeOf = (name: readonly string[]) => Promise<Shape | undefined>
+/** What a plan reads of the database. */
+export interface PlanCatalog {
+  readonly dialect: SqlDialect
+  shapeOf(name: readonly string[]): Promise<Shape | undefined>
+  readonly routines: FindRoutines
+}
 
-const viewDepthMax = 8
+const writes = ({ role }: Source): boolean => role === 'inserted' || role === 'changed'
 
 /** `undefined` for a statement that neither writes nor locks. */
 export async function planOf(
   { sql, values }: SentStatement,
-  dialect: SqlDialect,
-  shapeOf: ShapeOf,
+  catalog: PlanCatalog,
+  isByKeys: boolean,
 ): Promise<Plan | undefined> {
+  const { dialect } = catalog
   const statements = splitAt(tokensOf(sql, dialect, values), ';').filter((one) => one.length > 0)
   const sources = statements
     .map((one) => sourcesOf(one))
@@ -58,123 +72,111 @@ export async function planOf(
     .flat()
   const [first] = sources
   if (first === undefined) return undefined
-  const shapes = await shapesOf(sources, dialect, shapeOf, 0)
-  const quote =
-    dialect === 'postgres' ? (name: string) => `"${name.replaceAll('"', '""')}"` : inBackticks
-  const conditions = joinedConditionsOf([...shapes.keys()], shapes)
+  /** The table or view that each source names. */
+  const named = new Map<Source['name'], Shape | undefined>()
+  const shapes = await shapesOf(sources, dialect, async (name) =>
+    named.set(name, await catalog.shapeOf(name)).get(name),
+  )
+  const tables = sources.filter(({ name }) => named.get(name)?.isEnabled)
+  const reached = [...named.values()].flatMap((one) => one ?? [])
+  const effects = await findEffects(codeOf(sql, sources, reached), dialect, catalog.routines)
+  const isAlone = statements.length === 1 && sources.length === 1 && shapes.size === 1
+  const only = isAlone && first.isOnly === true ? tables[0] : undefined
+  const { returned, ...queries } = lockingQueries(sql, tables, { dialect, shapes, only }, isByKeys)
+  const joinedConditions = joinedConditionsOf([...shapes.keys()], shapes)
+  const analysis = { ...effects, dialect, shapes, joinedConditions, only, returned }
+  const { tolerated, ...dependencies } = dependenciesOf(analysis, isByKeys)
+  const isDirect = /^(?:select|insert|replace|update|delete)$/.test(statements[0]?.[0]?.word ?? '')
+  const general = statements.length > 1 ? 'script' : 'rows'
+  const kind = isAlone && isDirect ? kindOf(first, shapes, tolerated) : general
+  // A sequence has gaps anyway, but a statement that numbers the rows which it finds would shift them all.
+  const numbersRows = effects.usesSequence && kind === general && first.written?.isListed !== true
+  const actsWithoutRow =
+    effects.callsRoutines ||
+    effects.lasting !== undefined ||
+    reached.some(({ hasEffects }) => hasEffects)
+  return {
+    ...dependencies,
+    ...queries,
+    kind: actsWithoutRow || effects.usesSequence ? general : kind,
+    insertedRows: isAlone && first.role === 'inserted' ? first.written?.rows.length : undefined,
+    changes: [...shapes].flatMap(([source, { name }]) => (writes(source) ? name : [])),
+    mayWrite: effects.callsRoutines || sources.some(writes),
+    effects: numbersRows ? { ...effects, lasting: effects.lasting ?? 'nextval' } : effects,
+  }
+}
+
+function codeOf(statement: string, sources: readonly Source[], reached: readonly Shape[]): Code {
+  const inserts = sources.some(({ role }) => role === 'inserted')
+  return {
+    statement,
+    expressions: reached.flatMap(({ definition, defaults = [] }) => [
+      definition ?? '',
+      ...(inserts ? defaults : []),
+    ]),
+    triggers: sources.some(writes) ? reached.flatMap(({ triggers = [] }) => triggers) : [],
+  }
+}
+
+/** `tables` are the sources that name a table of AT, and no view. */
+function lockingQueries(
+  sql: string,
+  tables: readonly Source[],
+  { dialect, shapes, only }: Pick<Analysis, 'dialect' | 'shapes' | 'only'>,
+  isByKeys: boolean,
+): Pick<Plan, 'returning' | 'skipping'> & Pick<Analysis, 'returned'> {
+  const locked = tables.filter(
+    (one) => one.role === 'locked' && shapes.get(one)?.columns.some(({ isKey }) => isKey),
+  )
+  const queryOf = (
+    sources: readonly Source[],
+    find: typeof findSelectClauses,
+  ): LockingQuery | undefined => {
+    const clauses = sources.length === 0 ? undefined : find(maskSql(sql, dialect))
+    if (clauses?.returnsRows !== true) return undefined
+    const found = [...shapes].filter(([source]) => sources.includes(source))
+    return { clauses, tables: found.map(([{ alias }, shape]) => ({ alias, shape })) }
+  }
+  const needsKeys = (one: Source): boolean =>
+    one.skipsLocked === true ||
+    (keyFiltersOf(one, shapes) === undefined && (isByKeys || (one === only && isLimited(one))))
+  const outermost = locked.filter((one) => one.within.length === 0 && needsKeys(one))
+  const returning = queryOf(outermost, findSelectClauses)
+  const skipping = locked.filter(({ skipsLocked }) => skipsLocked)
+  return {
+    returned: returning === undefined ? [] : outermost,
+    returning,
+    skipping: queryOf(skipping, findSkippingClauses),
+  }
+}
+
+/** `tolerated` counts the unique values whose duplicates do not make the statement fail. */
+function dependenciesOf(
+  analysis: Analysis,
+  isByKeys: boolean,
+): Pick<Plan, 'dependencies' | 'duplicates'> & { readonly tolerated: number } {
   const [dependencies, duplicates]: [Dependency[], Dependency[]] = [[], []]
-  let keys = 0
-  for (const [source, shape] of shapes) {
+  let tolerated = 0
+  for (const [source, shape] of analysis.shapes) {
     if (!shape.isEnabled) continue
-    if (source.role !== 'inserted' && !isClaim(source, shapes))
-      dependencies.push(readBy(source, shape, shapes, conditions.get(source)))
-    const found = duplicatesOf(source, shape, shapes, quote)
-    if (found.length === 0) continue
-    const columns = new Set(shape.columns.filter(({ name }) => shape.keys.flat().includes(name)))
-    const test = { shape, alias: source.alias, columns, condition: joined(found, 'or'), reads: [] }
-    const isKnown = found.every((one) => one.length > 0)
+    if (source.role !== 'inserted')
+      dependencies.push(...(isByKeys ? byKeys : byConditions)(source, shape, analysis))
+    const found = byDuplicates(source, shape, analysis, isByKeys)
     const fails = source.written?.onDuplicate === 'fail'
     const list = fails ? duplicates : dependencies
-    list.push({ shape, tests: isKnown ? [test] : [], isLocked: isKnown })
-    if (!fails) keys += found.length
+    list.push(...found.dependencies)
+    if (!fails) tolerated += found.count
   }
-  const isAlone = statements.length === 1 && sources.length === 1 && shapes.size === 1
-  const general = statements.length > 1 ? 'script' : 'rows'
-  const isDirect = /^(?:select|insert|replace|update|delete)$/.test(statements[0]?.[0]?.word ?? '')
-  return {
-    kind: isAlone && isDirect ? kindOf(first, shapes, keys) : general,
-    dependencies,
-    duplicates,
-    insertedRows: isAlone && first.role === 'inserted' ? first.written?.rows.length : undefined,
-    changes: [...shapes].flatMap(([{ role }, { name }]) =>
-      role === 'inserted' || role === 'changed' ? name : [],
-    ),
-  }
+  return { dependencies, duplicates, tolerated }
 }
 
-/** Whether it changes the rows that a subquery with `SKIP LOCKED` takes from the same table, as in a job queue. */
-function isClaim(source: Source, shapes: Shapes): boolean {
-  const table = shapes.get(source)?.name
-  return (
-    source.role === 'changed' &&
-    keyFiltersOf(source, shapes) === undefined &&
-    [...shapes].some(([{ skipsLocked }, { name }]) => skipsLocked === true && name === table)
-  )
-}
-
-/** `keys` counts the unique values whose duplicates the statement tolerates. */
-function kindOf(source: Source, shapes: Shapes, keys: number): Plan['kind'] {
-  const { role, written, within } = source
-  if (within.length > 0 || shapes.get(source)?.hasEffects === true) return 'rows'
+function kindOf(source: Source, shapes: Shapes, tolerated: number): Plan['kind'] {
+  const { role, written, within, skipsLocked = false } = source
+  if (within.length > 0 || skipsLocked) return 'rows'
   if (role === 'inserted') {
-    if (keys > 1 || written?.isListed !== true || written.rows.length > 1) return 'rows'
+    if (tolerated > 1 || written?.isListed !== true || written.rows.length > 1) return 'rows'
     return written.onDuplicate === 'update' ? 'upsert' : 'row'
   }
-  if (keys > 0 || keyFiltersOf(source, shapes) === undefined) return 'rows'
+  if (tolerated > 0 || keyFiltersOf(source, shapes) === undefined) return 'rows'
   return role === 'locked' ? 'locked-row' : 'row'
-}
-
-function readBy(
-  source: Source,
-  shape: Shape,
-  shapes: Shapes,
-  exact: Condition | undefined,
-): Dependency {
-  const { alias, role, filters, skipsLocked = false } = source
-  const mentions = mentionsIn(filters.flat(), source, shapes)
-  const columns = new Set(mentions.flatMap((one) => (one.source === source ? one.column : [])))
-  const own: Condition = { parts: ownFiltersOf(source, shapes), reads: [] }
-  const tests = (
-    exact !== undefined && exact.parts.length > own.parts.length ? [exact, own] : [own]
-  )
-    .filter(({ parts }) => parts.length > 0)
-    .map(({ parts, reads }) => ({
-      shape,
-      alias,
-      columns,
-      condition: joined(parts, 'and'),
-      reads: reads.flatMap((one) => shapes.get(one)?.name ?? []),
-    }))
-  // A condition that is not understood selects rows which the statement does not lock.
-  const isLocked = role !== 'read' && (tests.length > 0 || filters.length === 0)
-  return { shape, tests, isLocked, skipsLocked }
-}
-
-/** A view that only selects columns of one table counts as that table. Any other adds the sources of its query. */
-async function shapesOf(
-  sources: readonly Source[],
-  dialect: SqlDialect,
-  shapeOf: ShapeOf,
-  depth: number,
-): Promise<Shapes> {
-  const shapes = new Map<Source, Shape>()
-  for (const source of sources) {
-    const shape = await shapeOf(source.name)
-    if (shape === undefined) continue
-    shapes.set(source, shape)
-    if (typeof shape.definition !== 'string' || depth === viewDepthMax) continue
-    const query = tokensOf(shape.definition, dialect, [])
-    const inner = await shapesOf(sourcesOf(query), dialect, shapeOf, depth + 1)
-    const [base] = inner.values()
-    const isPositional = source.role === 'inserted' && source.written?.columns === undefined
-    if (base !== undefined && inner.size === 1 && !isPositional && isProjection(query))
-      shapes.set(source, base)
-    else for (const entry of inner) shapes.set(...entry)
-  }
-  return shapes
-}
-
-function isProjection(query: Tokens): boolean {
-  const [head = [], list = [], rest = []] = splitAt(query, 'select', 'from')
-  const keepsName = (item: Tokens): boolean =>
-    item.length === 1 ||
-    (item.length === 3 &&
-      item[1]?.word === 'as' &&
-      isAlike(item[0]?.parts.at(-1), item[2]?.parts[0]))
-  return (
-    head.every(({ type }) => type !== 'group') &&
-    splitAt(list, ',').every(keepsName) &&
-    rest[0]?.type === 'name' &&
-    !rest.some(({ word }) => /^(?:limit|fetch|offset|group)$/.test(word))
-  )
 }

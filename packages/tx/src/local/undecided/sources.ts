@@ -1,5 +1,5 @@
 /** Finds the tables that a statement reads and writes, and the conditions on their rows. */
-import { conjunctsOf, isSubquery, splitAt, type Token, type Tokens } from './tokens.ts'
+import { conjunctsOf, isAlike, isSubquery, splitAt, type Token, type Tokens } from './tokens.ts'
 
 /** One mention of a table. */
 export interface Source {
@@ -18,6 +18,10 @@ export interface Source {
   /** Whether the query has `SKIP LOCKED`, and so may miss a row. */
   readonly skipsLocked?: boolean
   readonly written?: WrittenRows
+  /** The clauses of its query, by their first words. */
+  readonly clauses: Clauses
+  /** Whether its query has nothing else in its FROM clause, so that the filters are the whole WHERE. */
+  readonly isOnly?: boolean
 }
 
 /** The values that a statement gives to columns. */
@@ -84,7 +88,8 @@ function clausesOf(body: Tokens): Clauses {
       token.type === 'name' &&
       clauseStart.test(`${token.word} ${wordOf(body[at + 1])}`) &&
       !/^(?:distinct|for)$/.test(wordOf(body[at - 1]))
-    if (at > 0 && (!isStart || clauses.has('on'))) clause.push(token)
+    const continues = clauses.has('on') || (token.word === 'for' && clauses.has('for'))
+    if (at > 0 && (!isStart || continues)) clause.push(token)
     else {
       clause = []
       if (!clauses.has(token.word)) clauses.set(token.word, clause)
@@ -105,15 +110,21 @@ function queriedIn(kind: string, clauses: Clauses, context: Context): readonly S
     ...joined.flatMap(({ join, on }) => (join === 'inner' ? on : [])),
   ]
   const isUnfiltered = kind === 'merge' || joined.some(({ join }) => join === 'other')
-  const reading = clauses.has('for') || clauses.has('lock') ? 'locked' : 'read'
+  const named = has(clause('for'), 'of') ? clause('for') : undefined
+  const locks = (alias: string): boolean =>
+    (clauses.has('for') || clauses.has('lock')) &&
+    (named?.some(({ parts }) => isAlike(parts.at(-1), alias)) ?? true)
   const own: Source[] = []
   for (const { name, alias, join, on } of tables) {
     if (name.length === 0) continue
     // The WHERE of an outer join also sees the nulls that stand for a missing row.
     const filters = join === 'left' ? on : common
+    const reading = locks(alias) ? 'locked' : 'read'
     own.push({
       name,
       alias,
+      clauses,
+      isOnly: joined.length === 1 && !isUnfiltered,
       role: /^(?:update|delete|merge)$/.test(kind) ? 'changed' : reading,
       filters: isUnfiltered ? [] : filters,
       scopes: [own, ...context.scopes],
@@ -199,6 +210,7 @@ function insertedBy(
       name,
       alias: name.at(-1) ?? '',
       role: 'inserted',
+      clauses,
       filters: [],
       scopes: [queried],
       within: [],

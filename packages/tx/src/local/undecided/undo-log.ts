@@ -1,8 +1,13 @@
-import type { SqlDriver } from '@lockstep/drivers'
-import type { Fragment } from './tokens.ts'
+import type { SqlDriver, TextRow } from '@lockstep/drivers'
+import type { Fragment, Tokens } from './tokens.ts'
+
+/** The images of a rollback are kept for this long. A statement that takes longer assumes that they concerned it. */
+export const undoneSeconds = 600
 
 export interface ShapeColumn {
   readonly name: string
+  /** Whether it belongs to the primary key. */
+  readonly isKey: boolean
   /** Whether a row image has its value. */
   readonly isStored: boolean
   /** Whether a condition can be tested on that value. */
@@ -13,14 +18,10 @@ export interface ShapeColumn {
   readonly isEnum?: boolean
   /** The type to which it rounds a new value, as a `DATE` does with a time of day. */
   readonly roundsTo?: string | null
-  /** Gives a literal the column's type and collation. Only where images consist of literals. */
-  typed?(literal: string): string
 }
 
 /** The columns and keys of a table or view. */
 export interface Shape {
-  /** In MySQL, the database. */
-  readonly schema?: string
   /** The name by which the undo log finds it. */
   readonly name: string
   readonly columns: readonly ShapeColumn[]
@@ -28,42 +29,41 @@ export interface Shape {
   readonly keys: readonly (readonly (string | null)[])[]
   /** Whether it may have undo records. */
   readonly isEnabled: boolean
-  /** Whether a statement that changes no row may have an effect all the same, by a trigger. */
+  /** Whether a statement that changes no row may have an effect all the same, by a trigger or a rule. */
   readonly hasEffects?: boolean
+  /** The bodies of the application's triggers. */
+  readonly triggers?: readonly string[]
+  /** The expressions of those defaults that may call a routine. */
+  readonly defaults?: readonly string[]
   /** The query of a view. */
   readonly definition?: string | null
 }
 
-/** An undo record of a branch that has not ended. */
-export interface PendingChange {
-  readonly position: string
-  readonly branch: string
-  /** The index of its table among those that were asked for. */
-  readonly table: number
-  readonly relation: string
-  readonly key: string
-  readonly before: string | null
-  readonly after: string | null
+/** A table whose rows a statement locks, and its name there. */
+export interface LockedTable<Table extends Shape = Shape> {
+  readonly shape: Table
+  readonly alias: string
 }
 
-/** The undo log at one moment. */
-export interface LogState {
-  /** The server's time. */
-  readonly time: string
-  readonly changes: readonly PendingChange[]
-  /** The traces of the recent rollbacks that may concern these tables. */
-  readonly traces: readonly string[]
-  /** The traces that the rollbacks of the pending changes would leave. */
-  readonly pendingTraces: readonly string[]
+/** A statement's `LIMIT`. */
+export interface Limit {
+  /** Numbers and parameters, whose sum is the number of rows that the statement reaches. */
+  readonly counts: Tokens
+  /** A condition that an image sorts among the first `count` matching rows of the table. */
+  isAmongFirst(count: number): Fragment
 }
 
 /** A condition on the rows of a table, which it calls `alias`. */
 export interface RowTest {
-  readonly shape: Shape
   readonly alias: string
   readonly condition: Fragment
   /** The columns of that table which it may name. */
   readonly columns: ReadonlySet<ShapeColumn>
+  /** The names of the tables that it reads. */
+  readonly reads: readonly string[]
+  /** False if it may select rows on which the statement does not depend. */
+  readonly isExact: boolean
+  readonly limit?: Limit
 }
 
 /** A statement of the application. */
@@ -74,47 +74,70 @@ export interface SentStatement {
   readonly isPrepared?: boolean
 }
 
-export interface RowImage {
-  readonly change: PendingChange
-  readonly image: string
+/** Where other branches have changes that are undecided, or were undone recently. */
+export interface Activity {
+  /** The server's time. */
+  readonly time: string
+  /** For each table, the names of those of its partitions that have such changes. A plain table is its only partition. */
+  readonly relations: readonly (readonly string[])[]
 }
 
-/** Reads what AT has changed and not decided yet. */
-export interface ChangeLog {
+/** Asks which of those changes have an image that passes a test. */
+export interface ChangeQuery<Table extends Shape = Shape> {
+  readonly shape: Table
+  readonly relation: string
+  /** Without one, every image passes. */
+  readonly test: RowTest | undefined
+  /** `current`: only the image that a row under a global lock has now. */
+  readonly images: 'all' | 'current'
+  /** The time of an earlier `Activity`. No rollback of a change after that is left out. */
+  readonly since: string
+  /** Whether to list the branches too of which no image passes. */
+  readonly listsAll: boolean
+}
+
+/** What one branch has changed in one table. */
+export interface BranchChanges {
+  /** The name of the trace that their rollback leaves. */
+  readonly trace: string
+  /** `null` once they are undone. */
+  readonly branch: string | null
+  /** The key of a row that passes, or `null`. A rollback that has kept no images counts as passing. */
+  readonly key: string | null
+}
+
+/** Reads what other branches of AT have changed and not decided yet. */
+export interface UndoLog<Table extends Shape = Shape> {
   readonly driver: SqlDriver
-  /** `name` has the parts as a statement writes them. */
-  shapeOf(name: readonly string[]): Promise<Shape | undefined>
-  /** `since` is the time of an earlier state. No rollback of a change after that state is left out. */
-  state(tables: readonly Shape[], since: string | undefined): Promise<LogState>
-  /** The images that pass. `undefined` if the server cannot tell. */
-  matching(
-    test: RowTest,
-    images: readonly RowImage[],
-    statement: SentStatement,
-  ): Promise<readonly RowImage[] | undefined>
-}
-
-/** The same for a database in which branches can end while a statement runs. */
-export interface UndoLog extends ChangeLog {
   /** Whether it reads on another connection, which does not see the transaction's own changes. */
   readonly isOutside: boolean
   /** Whether AT is set up in this database. */
   exists(): Promise<boolean>
+  /** `name` has the parts as a statement writes them. */
+  shapeOf(name: readonly string[]): Promise<Table | undefined>
+  /** The bodies of the application's routines that have one of these names, and may have effects. */
+  routines?(names: readonly string[]): Promise<readonly string[]>
+  activity(tables: readonly Table[], since: string | undefined): Promise<Activity>
+  /** `undefined` if the server cannot run the test. */
+  changes(
+    query: ChangeQuery<Table>,
+    statement: SentStatement,
+  ): Promise<readonly BranchChanges[] | undefined>
+  /** Those of the branches that have not ended. Only for a database in which they can end during a statement. */
+  openAmong?(table: Table, branches: readonly string[]): Promise<readonly string[]>
   /** Whether these ended branches, which had changed the table, are known to have committed. */
-  haveCommitted(table: Shape, branches: readonly string[]): Promise<boolean>
+  haveCommitted?(table: Table, branches: readonly string[]): Promise<boolean>
   /** Whether a row of the table may pass. Only for a server that does not lock the row of a duplicate key. */
-  hasRow?(test: RowTest, statement: SentStatement): Promise<boolean>
+  hasRow?(table: Table, test: RowTest, statement: SentStatement): Promise<boolean>
+  /** An expression for a row's primary key, as a string. */
+  rowKey(table: LockedTable<Table>): string
+  /** A condition that an image has one of these values of `rowKey`. */
+  hasKeyAmong(table: LockedTable<Table>, keys: readonly string[]): string
+  /** A condition for the application's statement that leaves out the rows under others' global locks. */
+  isUnlocked(table: LockedTable<Table>, hasMetLock: boolean): Promise<string>
 }
 
-/** Reads a row with the columns of `PendingChange`, where `item`, `row_key`, `image_before` and `image_after` avoid reserved words. */
-export function pendingChangeOf(row: Readonly<Record<string, string | null>>): PendingChange {
-  return {
-    position: String(row['position']),
-    branch: String(row['branch']),
-    table: Number(row['item']),
-    relation: String(row['relation']),
-    key: String(row['row_key']),
-    before: row['image_before'] ?? null,
-    after: row['image_after'] ?? null,
-  }
+/** Reads a row with the columns `trace`, `branch` and `row_key`. The application's client may return buffers. */
+export function branchChangesOf({ trace, branch, row_key: key }: TextRow): BranchChanges {
+  return { trace: String(trace), branch: branch?.toString() ?? null, key: key?.toString() ?? null }
 }

@@ -1,115 +1,93 @@
-import { TxError } from '../../core/tx-error.ts'
-import { type AtOptions, isRowLocked, whenUnlocked } from '../lock-wait.ts'
-import type { Dependency } from './plan.ts'
-import { isOwnBranch, type Reader } from './reader.ts'
-import type { ChangeLog, LogState, PendingChange, SentStatement, UndoLog } from './undo-log.ts'
+import { joined } from './conditions.ts'
+import type { Dependency } from './dependencies.ts'
+import { parameterValue } from './parameters.ts'
+import type { BranchChanges, RowTest, SentStatement, UndoLog } from './undo-log.ts'
 
-/** An undecided change of a row on which a statement depends. */
-export interface Conflict extends PendingChange {
-  /** Whether the statement locks that row. */
-  readonly isLocked: boolean
+/** Another branch's change of a row on which a statement depends. */
+export interface Conflict extends BranchChanges {
+  readonly dependency: Dependency
+  readonly relation: string
+  /** False if it rests on a condition that was not tested. */
+  readonly isExact: boolean
 }
 
-/** The error that a trigger would give this reader. */
-export function rowLocked({ branch, key, relation }: PendingChange, { at }: Reader): TxError {
-  const has = at === undefined ? 'has the global lock of' : 'has changed'
-  return new TxError('row-locked', `${branch} ${has} the row ${key} of ${relation}`)
+/** How the log's view of the tables differs from the one that the statement has. */
+export interface View {
+  /** The tables that differ now, so that no test may read them. */
+  readonly changed: readonly string[]
+  /** The tables that will differ once the statement has run. */
+  readonly changing?: readonly string[]
+  /** For each table, how many rows the transaction has changed that the log does not see yet. */
+  readonly unseenRows?: ReadonlyMap<string, number>
 }
 
 /** Follows the undo log for one statement. */
-export class Watch<Log extends ChangeLog = UndoLog> {
-  readonly #log: Log
+export class Watch {
+  readonly #log: UndoLog
   readonly #statement: SentStatement
-  readonly #dependencies: readonly Dependency[]
-  readonly #reader: Reader
-  /** Whether each change that was tested is a conflict. */
-  readonly #verdicts = new Map<string, boolean>()
+  /** The traces of the changes that have failed a test. A later test may be less exact. */
+  readonly #cleared = new Map<Dependency, Set<string>>()
   #since: string | undefined
 
-  constructor(
-    log: Log,
-    statement: SentStatement,
-    dependencies: readonly Dependency[],
-    reader: Reader,
-  ) {
+  constructor(log: UndoLog, statement: SentStatement) {
     this.#log = log
     this.#statement = statement
-    this.#dependencies = dependencies
-    this.#reader = reader
   }
 
-  async state(): Promise<LogState> {
-    const state = await this.#log.state(
-      this.#dependencies.map(({ shape }) => shape),
-      this.#since,
-    )
-    this.#since ??= state.time
-    return state
+  /** The conflicts that are undecided now, and those that were undone since about the first call. */
+  async conflicts(dependencies: readonly Dependency[], view: View): Promise<readonly Conflict[]> {
+    if (dependencies.length === 0) return []
+    const shapes = [...new Set(dependencies.map(({ shape }) => shape))]
+    const { time, relations } = await this.#log.activity(shapes, this.#since)
+    const since = (this.#since ??= time)
+    const found: Conflict[] = []
+    for (const dependency of dependencies) {
+      // These rows are among those of an earlier dependency.
+      if (dependency.when === 'ahead' && found.length === 0) continue
+      for (const relation of relations[shapes.indexOf(dependency.shape)] ?? [])
+        found.push(...(await this.#conflictsIn(dependency, relation, since, view)))
+    }
+    return found
   }
 
-  /** `changed` names the tables that the log's connection does not see as the statement does. */
-  async conflictsIn(
-    { changes }: LogState,
-    changed: readonly string[],
+  async #conflictsIn(
+    dependency: Dependency,
+    relation: string,
+    since: string,
+    { changed, changing = [], unseenRows }: View,
   ): Promise<readonly Conflict[]> {
-    const idOf = ({ table, position }: PendingChange): string => `${table}/${position}`
-    const fresh = changes.filter(
-      (one) => !isOwnBranch(this.#reader, one.branch) && !this.#verdicts.has(idOf(one)),
+    const { shape, images, when } = dependency
+    const unseen = unseenRows?.get(shape.name) ?? 0
+    const tests = dependency.tests
+      .filter(({ reads }) => !reads.some((name) => changed.includes(name)))
+      .filter(({ limit }) => limit === undefined || when !== 'ahead' || unseen === 0)
+      .flatMap((test) => this.#withLimit(test, unseen) ?? [])
+    const cleared = this.#cleared.get(dependency) ?? new Set()
+    this.#cleared.set(dependency, cleared)
+    for (const test of when === 'ahead' ? tests : [...tests, undefined]) {
+      const listsAll =
+        when !== 'ahead' && test?.reads.some((name) => changing.includes(name)) === true
+      const query = { shape, relation, test, images, since, listsAll }
+      const changes = await this.#log.changes(query, this.#statement)
+      if (changes === undefined) continue
+      for (const { trace, key } of changes) if (key === null) cleared.add(trace)
+      return changes
+        .filter(({ trace }) => !cleared.has(trace))
+        .map((one) => ({ ...one, dependency, relation, isExact: test?.isExact === true }))
+    }
+    return []
+  }
+
+  /** Each row that the transaction has changed unseen may have left the first ones, and lets the limit reach further. */
+  #withLimit(test: RowTest, unseen: number): RowTest | undefined {
+    const { limit, condition } = test
+    if (limit === undefined) return test
+    const counts = limit.counts.map((token) =>
+      String(token.type === 'parameter' ? parameterValue(token, this.#statement) : token.parts[0]),
     )
-    for (const one of fresh) this.#verdicts.set(idOf(one), false)
-    for (const [at, dependency] of this.#dependencies.entries()) {
-      const own = fresh.filter(({ table }) => table === at)
-      for (const one of await this.#matching(dependency, own, changed))
-        this.#verdicts.set(idOf(one), true)
-    }
-    return changes
-      .filter((one) => this.#verdicts.get(idOf(one)))
-      .map((one) => ({ ...one, isLocked: this.#dependencies[one.table]?.isLocked === true }))
-  }
-
-  /**
-   * Waits until the branches of these conflicts have ended. Later branches do not prolong the wait.
-   *
-   * @throws {TxError} `row-locked`.
-   */
-  outlast(conflicts: readonly Conflict[], options: AtOptions): Promise<LogState> {
-    const run = async (): Promise<LogState> => {
-      const state = await this.state()
-      const open = new Set(state.changes.map(({ branch }) => branch))
-      const left = conflicts.find(({ branch }) => open.has(branch))
-      if (left !== undefined) throw rowLocked(left, this.#reader)
-      return state
-    }
-    return whenUnlocked({ run, isLocked: isRowLocked }, options)
-  }
-
-  /** Whether the branches of these conflicts, which have ended, are known to have committed. */
-  async haveCommitted(this: Watch, conflicts: readonly Conflict[]): Promise<boolean> {
-    for (const [at, { shape }] of this.#dependencies.entries()) {
-      const branches = new Set(
-        conflicts.flatMap(({ table, branch }) => (table === at ? branch : [])),
-      )
-      if (branches.size > 0 && !(await this.#log.haveCommitted(shape, [...branches]))) return false
-    }
-    return true
-  }
-
-  async #matching(
-    { tests, skipsLocked = false }: Dependency,
-    changes: readonly PendingChange[],
-    changed: readonly string[],
-  ): Promise<readonly PendingChange[]> {
-    const images = changes.flatMap((change) =>
-      [skipsLocked ? null : change.before, change.after].flatMap((image) =>
-        image === null ? [] : { change, image },
-      ),
-    )
-    if (images.length === 0) return []
-    for (const test of tests) {
-      if (test.reads.some((name) => changed.includes(name))) continue
-      const found = await this.#log.matching(test, images, this.#statement)
-      if (found !== undefined) return found.map(({ change }) => change)
-    }
-    return images.map(({ change }) => change)
+    if (!counts.every((one) => /^\d{1,15}$/.test(one))) return undefined
+    const count = counts.reduce((sum, one) => sum + Number(one), unseen)
+    const isReached = count === 0 ? ['false'] : limit.isAmongFirst(count)
+    return { ...test, condition: joined([condition, isReached], 'and') }
   }
 }

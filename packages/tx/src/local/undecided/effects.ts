@@ -1,0 +1,114 @@
+/** Finds the effects of a statement that a rollback does not undo, also in the routines and triggers that it runs. */
+import type { SqlDialect } from '@lockstep/drivers'
+import { maskSql } from '../masked-sql.ts'
+import { harmless } from './expressions.ts'
+import { bare } from './tokens.ts'
+
+export interface Effects {
+  /** MySQL's user variables that it may assign, and `last_insert_id()` if it uses that. They can be restored. */
+  readonly variables: readonly string[]
+  /** A function whose effect cannot be undone, such as `get_lock`. */
+  readonly lasting: string | undefined
+  /** Whether the statement itself takes values from a sequence. */
+  readonly usesSequence: boolean
+  /** Whether it may write through a routine of the application, even if it finds no row. */
+  readonly callsRoutines: boolean
+}
+
+/** SQL that runs as a part of a statement. */
+export interface Code {
+  readonly statement: string
+  /** The definitions of its views, and the defaults of its columns. */
+  readonly expressions?: readonly string[]
+  readonly triggers?: readonly string[]
+}
+
+/** Returns the bodies of the routines with these names. */
+export type FindRoutines = (names: readonly string[]) => Promise<readonly string[]>
+
+const callDepthMax = 16
+const letter = String.raw`\w$\u0080-\uffff`
+const name = `(?<![${letter}"])(?:[${letter}]+|"+)`
+const call = new RegExp(
+  String.raw`(?=\S)(?:(?<!\binto\s+)${name}(?=\s*\()|(?<=\bcall\s+)${name})`,
+  'gi',
+)
+const beforeList = /^(?:conflict|value|set|index|key|over|lateral|materialized)$/
+const variable = new RegExp(`(?<!@)@(?:[${letter}.]+|"+)`, 'g')
+const lastingCall =
+  /\b(?:(?:get_lock|release_lock|release_all_locks|setval|pg_(?:try_)?advisory_(?:un)?lock\w*|dblink\w*)(?=\s*\()|into\s+(?:out|dump)file\b)/i
+const sequenceUse = /\b(?:nextval|next\s+value\s+for)\b/i
+
+/** The user variables that a statement names. */
+export function findVariables(sql: string, dialect: SqlDialect): readonly string[] {
+  const mayHaveAny = dialect === 'mysql' && sql.includes('@')
+  return mayHaveAny ? matchesOf(variable, maskSql(sql, dialect), sql) : []
+}
+
+/** The effects that a statement's own text shows. */
+export function visibleEffects(sql: string, dialect: SqlDialect): Effects {
+  const masked = codeIn(sql, dialect)
+  const assigns = /:=|\b(?:into|set)\s*@|\bcall\b/i.test(masked)
+  const variables = [
+    ...(assigns ? findVariables(sql, dialect) : []),
+    ...(/\blast_insert_id\b/i.test(masked) ? ['last_insert_id()'] : []),
+  ]
+  return {
+    variables: dialect === 'mysql' ? variables : [],
+    lasting: lastingCall.exec(masked)?.[0],
+    usesSequence: sequenceUse.test(masked),
+    callsRoutines: false,
+  }
+}
+
+/** The effects of a statement and of all that it runs. */
+export async function findEffects(
+  { statement, expressions = [], triggers = [] }: Code,
+  dialect: SqlDialect,
+  findRoutines: FindRoutines,
+): Promise<Effects> {
+  const own = visibleEffects(statement, dialect)
+  const called = await calledBy([statement, ...expressions], dialect, findRoutines)
+  const triggered = await calledBy(triggers, dialect, findRoutines)
+  const others = [...expressions, ...called, ...triggers, ...triggered]
+  const all = [own, ...others.map((one) => visibleEffects(one, dialect))]
+  return {
+    variables: [...new Set(all.flatMap(({ variables }) => variables))],
+    lasting: all.find(({ lasting }) => lasting !== undefined)?.lasting,
+    usesSequence: own.usesSequence,
+    callsRoutines: called.length > 0,
+  }
+}
+
+/** The bodies of the routines that some SQL calls, directly or not. */
+async function calledBy(
+  roots: readonly string[],
+  dialect: SqlDialect,
+  findRoutines: FindRoutines,
+): Promise<readonly string[]> {
+  const [seen, bodies] = [new Set<string>(), [] as string[]]
+  for (let depth = 0, texts = roots; depth < callDepthMax; depth++) {
+    const calls = texts.flatMap((sql) => matchesOf(call, codeIn(sql, dialect), sql))
+    const names = [...new Set(calls.map((one) => bare(one).toLowerCase()))].filter(
+      (one) => !harmless.has(one) && !beforeList.test(one) && !seen.has(one),
+    )
+    if (names.length === 0) break
+    for (const one of names) seen.add(one)
+    texts = await findRoutines(names)
+    bodies.push(...texts)
+  }
+  return bodies
+}
+
+/** The masked text. The code of PostgreSQL's `DO` is a string, and so stays as it is. */
+function codeIn(sql: string, dialect: SqlDialect): string {
+  const masked = maskSql(sql, dialect)
+  return dialect === 'postgres' && /^\s*do\b/i.test(masked) ? sql : masked
+}
+
+function matchesOf(pattern: RegExp, masked: string, sql: string): readonly string[] {
+  const found = Array.from(masked.matchAll(pattern), ({ 0: text, index }) =>
+    sql.slice(index, index + text.length),
+  )
+  return [...new Set(found)]
+}
