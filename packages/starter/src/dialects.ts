@@ -5,6 +5,7 @@ import { InvalidOptionError } from '@lockstep/process/async'
 import { warn } from '@lockstep/process/internal'
 import {
   type DecisionLog,
+  type GlobalLockOptions,
   mysqlAtResource,
   type MysqlConnection,
   MysqlResource,
@@ -45,17 +46,17 @@ export interface Dialect {
 }
 
 /** @throws {InvalidOptionError} for SQLite. */
-export function dialectOf(database: ServiceDatabase): Dialect {
+export function dialectOf(database: ServiceDatabase, options: GlobalLockOptions = {}): Dialect {
   const { dialect } = sqlDriver(database)
-  if (dialect === 'postgres') return postgres(database as Postgres)
-  if (dialect === 'mysql') return mysql(database as Mysql)
+  if (dialect === 'postgres') return postgres(database as Postgres, options)
+  if (dialect === 'mysql') return mysql(database as Mysql, options)
   throw new InvalidOptionError('database must be a pool of pg or mysql2/promise, or a PGlite')
 }
 
-function postgres(pool: Postgres): Dialect {
+function postgres(pool: Postgres, options: GlobalLockOptions): Dialect {
   return {
-    xa: () => new PostgresResource(pool),
-    at: () => new PostgresAtResource(pool),
+    xa: () => new PostgresResource(pool, options),
+    at: () => new PostgresAtResource(pool, options),
     enableAt: ({ listed, own }) =>
       PostgresAtResource.enable(pool, [...listed, ...own]).then(() => []),
     disableAt: (tables) => PostgresAtResource.disable(pool, tables),
@@ -67,11 +68,11 @@ function postgres(pool: Postgres): Dialect {
   }
 }
 
-function mysql(pool: Mysql): Dialect {
+function mysql(pool: Mysql, options: GlobalLockOptions): Dialect {
   return {
-    xa: () => new MysqlResource(pool),
+    xa: () => new MysqlResource(pool, options),
     at({ listed, own } = { listed: [], own: [] }) {
-      const resource = mysqlAtResource(pool)
+      const resource = mysqlAtResource(pool, options)
       if (listed.length > 0) enableUnlistedOnDemand(resource, [...listed.map(bareName), ...own])
       return resource
     },

@@ -51,6 +51,9 @@ const Tables = new Token<object>('LockstepTables')
 /** By then no request of a branch is in flight any more, and clients have stopped retrying. */
 const dayMs: Milliseconds = 86_400_000
 
+/** As in Leaf. If each millisecond began at 0, `id % 16` would put all ids of a quiet service into one shard. */
+const randomStartMax = 99
+
 /** What a service builds on its database. */
 interface Parts {
   readonly pool: Following
@@ -89,7 +92,7 @@ export function distributedService(given: DistributedServiceOptions): Configurat
   const resources = resourcesOf(options, parts)
   shareWithBarriers(database)
   const local = modes.includes('at')
-    ? new Transactions(guardedManager(database, pool, sql))
+    ? new Transactions(guardedManager(options, pool, sql))
     : sql.transactions
   const aspectOf = (transactions: Transactions<unknown>): Aspect =>
     serviceAspect({
@@ -102,6 +105,7 @@ export function distributedService(given: DistributedServiceOptions): Configurat
   const openIds = (): Promise<LeasedSnowflake> =>
     LeasedSnowflake.open({
       leases: new SqlWorkerLeases({ database }),
+      randomStartMax,
       observer,
       ...(tracer && { tracer }),
     })
@@ -129,16 +133,16 @@ export function distributedService(given: DistributedServiceOptions): Configurat
 }
 
 function partsOf(options: DistributedServiceOptions): Parts {
-  const { name, database, modes = defaultModes, idempotency, outbox } = options
+  const { name, database, modes = defaultModes, idempotency, outbox, globalLockCheck } = options
   const pool = dialectOf(database).ormPool()
   const sql = new ServiceTemplate(new SqlSessionFactory({ environment: name, dataSource: pool }))
   return {
     pool,
     sql,
     actions: new Actions(pool, sql, modes),
-    fences: new SqlFences<object>(database as never),
+    fences: new SqlFences<object>(database as never, { globalLockCheck }),
     keys: idempotency && new KeyTable(database, sql),
-    outbox: outbox && new Outbox<object>(database as never),
+    outbox: outbox && new Outbox<object>(database as never, { globalLockCheck }),
   }
 }
 
@@ -175,10 +179,10 @@ function resourcesOf(
   options: DistributedServiceOptions,
   { pool, actions, fences, keys, outbox }: Parts,
 ): Resources {
-  const { database, modes = defaultModes, services = {}, traceContext } = options
+  const { database, modes = defaultModes, services = {}, traceContext, globalLockCheck } = options
   if (Object.hasOwn(services, databaseResource))
     throw new InvalidOptionError(`'${databaseResource}' names the database, so no service can`)
-  const dialect = dialectOf(database)
+  const dialect = dialectOf(database, { globalLockCheck })
   const byMode: Readonly<Record<Mode, () => Resource>> = {
     xa: () => dialect.xa(),
     at: () => dialect.at(atTablesOf(options)),

@@ -10,7 +10,7 @@ import type { TransactionManager } from '@lockstep/framework/transactions'
 import type { Milliseconds } from '@lockstep/process'
 import { transactionsOf } from '@lockstep/tx'
 import { type Following, outsideTransaction } from '@lockstep/tx/orm'
-import type { ServiceDatabase } from './options.ts'
+import type { DistributedServiceOptions } from './options.ts'
 
 interface Guarded {
   readonly session: object
@@ -23,11 +23,11 @@ const defaultTimeoutMs: Milliseconds = 60_000
 
 /** Like global transactions, these have neither savepoints nor isolation levels. */
 export function guardedManager(
-  database: ServiceDatabase,
+  { database, globalLockCheck }: DistributedServiceOptions,
   pool: Following,
   sql: SqlSessionTemplate,
 ): TransactionManager<Guarded> {
-  const transactions = transactionsOf<object>(database)
+  const transactions = transactionsOf<object>(database, { globalLockCheck })
   return {
     begin: ({ isReadOnly, timeoutMs = defaultTimeoutMs }) =>
       new Promise((begun, fail) => {

@@ -6,6 +6,7 @@ import type { Observer } from '@lockstep/process/observe'
 import type {
   CoordinatorOptions,
   DecisionLog,
+  GlobalLockOptions,
   Mode,
   RelayOptions,
   Resources,
@@ -39,7 +40,10 @@ export interface TableOptions {
    * have them created too: `{ stock: 'item varchar(64) primary key, amount integer' }`.
    */
   readonly tables?: readonly string[] | Readonly<Record<string, string>>
-  /** Defines a `LeasedSnowflake` bean, which leases its worker id in this database. */
+  /**
+   * Defines a `LeasedSnowflake` bean, which leases its worker id in this database. Each millisecond's sequence starts
+   * at a random number below 100, so that `id % 16` fills all shards.
+   */
   readonly ids?: 'snowflake'
   /** Allows `idempotent` methods. Their keys are kept for at least `keepMs`, by default a day. */
   readonly idempotency?: { readonly keepMs?: Milliseconds }
@@ -50,7 +54,7 @@ export interface TableOptions {
 }
 
 /** Options of `distributedService`. */
-export interface DistributedServiceOptions extends TableOptions {
+export interface DistributedServiceOptions extends TableOptions, GlobalLockOptions {
   /** The same in all replicas, and different from that of every other service. It must never change. */
   readonly name: string
   /** The coordinators whose transactions it joins, with their secrets: `{ 'orders-*': secret }`. */
@@ -91,6 +95,7 @@ export const tableRules: OptionRules<TableOptions> = {
 export const serviceRules: OptionRules<DistributedServiceOptions> = {
   ...tableRules,
   name: option.required(option.text),
+  globalLockCheck: option.oneOf('conditions', 'keys'),
   callers: objectRule,
   services: objectRule,
   locks: option.having('acquire'),

@@ -30,9 +30,13 @@ export interface Case {
   readonly lock: 'none' | 'own' | 'shared'
   readonly first: Method
   readonly second: Method | undefined
+  /** Whether AT rolls back a change of an unrelated row during each statement of the first method. */
+  readonly hasNeighbour: boolean
 }
 
 export const isCompensated = ({ mode }: Pick<Method, 'mode'>) => mode === 'tcc' || mode === 'saga'
+
+export const unrelatedRow = 99
 
 const owner = 1893456000000000001n
 
@@ -43,11 +47,18 @@ export const tablesOn = (server: Server) => ({
   coupon: 'buyer integer primary key, offer integer',
 })
 
-export const reset = [
+/** What no rollback undoes: a table without transactions, or a sequence. */
+export const lastingOn = (server: Server) =>
+  server === 'postgres' ? 'create sequence place' : 'create table journal (id int) engine MyISAM'
+
+export const resetOn = (server: Server) => [
+  server === 'postgres' ? "select setval('place', 1, false)" : 'delete from journal',
   'delete from coupon',
   'delete from offer',
   `insert into offer values (1, 3, 'new', 'a', 1234567890123456789.01, ${owner}, '2020-01-01'),
     (2, 0, 'new', '20261231000000000001', 0.30, ${owner + 1n}, '2030-01-01')`,
+  // InnoDB also locks the row after a range.
+  `insert into offer (id) values (50), (${unrelatedRow})`,
   'insert into coupon values (1, 1)',
 ]
 
@@ -103,6 +114,19 @@ const writesOn = (server: Server) => [
     : [`insert ignore ${insert}`, `insert ${insert} on duplicate key update offer = offer + 1`]),
 ]
 
+const numbering = [
+  'update offer set quota = (@n := @n + 1) where id <= #{id} order by id',
+  'update offer set quota = (@n := @n + 1) where id = #{id}',
+]
+/** A pooled connection may have any value in the variable. */
+const startNumbering: Step = { is: 'read', sql: 'select @n := 0 as n', values: {} }
+
+const lastingWritesOn = (server: Server) => [
+  server === 'postgres'
+    ? "update offer set quota = nextval('place') where id between #{id} and #{id}"
+    : 'insert into journal select id from offer where id <= #{id}',
+]
+
 const reads = [
   "select trim(leading '0' from '007') as code",
   'select * from offer order by id',
@@ -112,6 +136,7 @@ const reads = [
 ]
 
 const lockingReads = [
+  'select quota from offer where id < 4 order by id limit #{id} for update',
   'select quota from offer where id = #{id} for update',
   "select id from offer where id = #{id} and state = 'new' for update",
   'select offer from coupon where buyer = #{buyer} for update',
@@ -135,12 +160,16 @@ function methodsOn(server: Server, isAlone: boolean) {
     { weight: 4, arbitrary: stepsOf(server, 'read', reads) },
     { weight: 2, arbitrary: stepsOf(server, 'locking-read', lockingReads) },
     { weight: 8, arbitrary: stepsOf(server, 'write', writesOn(server)) },
+    { weight: server === 'postgres' ? 0 : 2, arbitrary: stepsOf(server, 'write', numbering) },
+    { weight: isAlone ? 2 : 0, arbitrary: stepsOf(server, 'write', lastingWritesOn(server)) },
     { weight: isAlone ? 1 : 0, arbitrary: stepsOf(server, 'ddl', ddl) },
   )
   return fc.record<Method>(
     {
       mode: fc.constantFrom(...modes),
-      steps: fc.array(step, { minLength: 1, maxLength: 5 }),
+      steps: fc
+        .array(step, { minLength: 1, maxLength: 5 })
+        .map((all) => (all.some(({ sql }) => sql.includes('@n')) ? [startNumbering, ...all] : all)),
       callerSteps: fc.constantFrom(0, 0, 1),
       cancel: fc.array(stepsOf(server, 'write', updates), { maxLength: 2 }),
       consumes: fc.boolean(),
@@ -159,10 +188,10 @@ export function casesOn(server: Server): fc.Arbitrary<Case> {
     beside.map((method) => [method, { ...method, ends: 'commits' }] as const),
   )
   const locks = fc.constantFrom<Case['lock']>('none', 'own', 'own', 'shared')
-  return fc.tuple(locks, methods).map(([lock, [first, second]]) => {
+  return fc.tuple(locks, methods, fc.boolean()).map(([lock, [first, second], hasNeighbour]) => {
     // Only actions reach the database in TCC and Saga mode, and a shared lock must cover the whole method.
     const fitted = (method: Method) =>
       isCompensated(method) || lock === 'shared' ? { ...method, callerSteps: 0 } : method
-    return { lock, first: fitted(first), second: second && fitted(second) }
+    return { lock, first: fitted(first), second: second && fitted(second), hasNeighbour }
   })
 }

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createConnection, escape } from 'mysql2/promise'
 import { Client, escapeLiteral } from 'pg'
-import { type Case, isCompensated, type Method, reset, type Step, type Value } from './methods.ts'
+import { type Case, isCompensated, type Method, resetOn, type Step, type Value } from './methods.ts'
 import { linesOf, type MethodOutcome, type Outcome, type StepResult } from './outcome.ts'
 
 export interface Plain {
@@ -32,12 +32,14 @@ export async function connect(url: string): Promise<Plain> {
 }
 
 export async function resetRows(plain: Plain) {
+  const reset = resetOn(plain.isPostgres ? 'postgres' : 'mariadb')
   for (const sql of ['begin', ...reset, 'commit']) await plain.query(sql)
 }
 
 export async function rowsIn(plain: Plain) {
   const rowsOf = (table: string) => plain.query(`select * from ${table} order by 1`)
-  return [await rowsOf('offer'), await rowsOf('coupon')].flat().map(String)
+  const lasting = plain.isPostgres ? '(select last_value, is_called from place) place' : 'journal'
+  return [await rowsOf('offer'), await rowsOf('coupon'), await rowsOf(lasting)].flat().map(String)
 }
 
 /** JavaScript has no decimal type, so an amount is a number also if it comes as a string. */

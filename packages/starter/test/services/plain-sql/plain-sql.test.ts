@@ -8,25 +8,34 @@ import { hasServer, startServer } from '@lockstep/servers'
 import fc from 'fast-check'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { newDatabase } from '../two-services.ts'
-import { type Case, casesOn, isCompensated, type Method, type Server, tablesOn } from './methods.ts'
+import {
+  type Case,
+  casesOn,
+  isCompensated,
+  lastingOn,
+  type Method,
+  type Server,
+  tablesOn,
+} from './methods.ts'
 import { connect, type Plain, resetRows, rowsIn, runPlainly } from './oracle.ts'
 import type { MethodOutcome, Outcome } from './outcome.ts'
 import { businessError, type Call, startSubject } from './subject.ts'
 
-const runs = process.env['LOCKSTEP_LONG'] === '1' ? { numRuns: 5_000 } : { numRuns: 150, seed: 1 }
+const runs = process.env['LOCKSTEP_LONG'] === '1' ? { numRuns: 2_500 } : { numRuns: 150, seed: 1 }
 
 function causesOf(error: unknown): { code?: string; kind?: string }[] {
   return error instanceof Error ? [error as object, ...causesOf(error.cause)] : []
 }
 
 /** Any other refusal is a failure, or else refusing everything would pass. */
-function mayBeRefused({ method, error }: Call, given: Case) {
+function mayBeRefused({ method, error, results }: Call, given: Case) {
   const isConflict = causesOf(error).some(
     (one) => one.kind === 'conflict' || one.code === 'LS001' || sqlFailureOf(one) === 'conflict',
   )
   return (
     (isConflict && method === given.second && given.first.mode === 'at') ||
     method.steps.some(({ values }) => Object.values(values).some(Number.isNaN)) ||
+    (method.mode === 'at' && method.steps[results.length]?.sql.includes('journal') === true) ||
     (method.mode !== 'local' && method.steps.some(({ is }) => is === 'ddl'))
   )
 }
@@ -59,8 +68,10 @@ function outcomeOf(call: Call, given: Case, server: Server): MethodOutcome {
 /** A refused method is one that has rolled back where it was refused. Its results have reached nobody. */
 function asRun(method: Method, { end, results }: MethodOutcome): Method {
   if (end !== 'refused') return method
-  // In a local transaction, MySQL's DDL has committed what came before it.
-  const steps = method.mode === 'local' ? method.steps.slice(0, results.length) : []
+  // In a local transaction, MySQL's DDL has committed what came before it. No rollback undoes a lasting write.
+  const hasLastingWrite = method.steps.some(({ sql }) => /journal|nextval/.test(sql))
+  const steps =
+    method.mode === 'local' || hasLastingWrite ? method.steps.slice(0, results.length) : []
   return { ...method, steps, ends: 'throws' }
 }
 
@@ -87,7 +98,7 @@ async function untilPhaseTwoEnds(admin: Plain) {
   await expect.poll(() => admin.query(open), { interval: 2 }).toEqual([])
 }
 
-async function bothSides(kind: Server) {
+async function bothSides(kind: Server, globalLockCheck: string) {
   const settings =
     kind === 'postgres'
       ? { max_prepared_transactions: '16', fsync: 'off' }
@@ -104,7 +115,8 @@ async function bothSides(kind: Server) {
   const tables = tablesOn(kind)
   for (const [name, columns] of Object.entries({ ...tables, audit: 'id integer primary key' }))
     for (const one of [admin, plain[0]]) await one.query(`create table ${name} (${columns})`)
-  const subject = await startSubject(ours, tables)
+  for (const one of [admin, plain[0]]) await one.query(lastingOn(kind))
+  const subject = await startSubject(ours, { tables, globalLockCheck })
   onTestFinished(async () => {
     for (const one of [subject, admin, ...plain]) await one.close()
   })
@@ -115,8 +127,9 @@ const kinds = ['postgres', 'mariadb'] as const
 
 describe.skipIf(!kinds.every(hasServer)).for(kinds)('on %s', (kind) => {
   const timeout = runs.numRuns * 2_000
-  test('a method leaves the rows and gets the results of plain SQL', { timeout }, async () => {
-    const { admin, plain, subject } = await bothSides(kind)
+  const choices = ['conditions', 'keys']
+  test.for(choices)('by %s, a method acts as plain SQL does', { timeout }, async (choice) => {
+    const { admin, plain, subject } = await bothSides(kind, choice)
     const agrees = async (given: Case) => {
       await resetRows(admin)
       const { calls, overlap } = await subject.run(given)
@@ -136,5 +149,6 @@ describe.skipIf(!kinds.every(hasServer)).for(kinds)('on %s', (kind) => {
       expect(actual).toEqual(expected)
     }
     await fc.assert(fc.asyncProperty(casesOn(kind), agrees), runs)
+    expect(subject.unrelatedRollbacks()).toBeGreaterThan(0)
   })
 })

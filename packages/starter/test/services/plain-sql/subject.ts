@@ -8,10 +8,12 @@ import { distributedService, locked, twoPhaseAction } from '../../../src/index.t
 import { memoryLog, modes } from '../../one-service.ts'
 import { poolAt } from '../two-services.ts'
 import { type Case, isCompensated, type Method, type Step } from './methods.ts'
+import { startNeighbour } from './neighbour.ts'
 import { linesOf, type StepResult } from './outcome.ts'
 
 /** The points at which the schedule holds a method. */
 interface Pauses {
+  beforeStep?(sql: string): void
   afterStep?(): unknown
   beforeReturn?(): unknown
   beforeDecision?(): unknown
@@ -29,6 +31,7 @@ const calls = new Map<string, Call>()
 
 async function runStep(sql: SqlSessionTemplate, step: Step, call?: Call) {
   const statements = new Namespace('drawn')
+  call?.pauses.beforeStep?.(step.sql)
   // A plain connection has no first-level cache.
   const result = step.is.endsWith('read')
     ? linesOf(
@@ -66,10 +69,11 @@ twoPhaseAction.on(Business, 'withLock', { cancel: 'cancel' })
 locked.on(Business, 'withLock', { resource: (...given: string[]) => given[3] ?? [] })
 
 /** Three services on one database: one for each kind of local transaction, and one with a coordinator. */
-export async function startSubject(url: string, tables: Record<string, string>) {
-  const common = { name: 'offers', tables, locks: memoryLocks(), observer: { onEvent() {} } }
+export async function startSubject(url: string, options: object) {
+  const neighbour = startNeighbour(url)
+  const common = { name: 'offers', ...options, locks: memoryLocks(), observer: { onEvent() {} } }
   const start = async (own: object) => {
-    const database = poolAt(url)
+    const database = neighbour.intercepted(poolAt(url))
     const context = new ApplicationContext({
       imports: [distributedService({ ...common, ...own, database })],
       beans: [component(Business, [SqlSessionTemplate])],
@@ -84,7 +88,9 @@ export async function startSubject(url: string, tables: Record<string, string>) 
     local: await start({}),
   }
 
-  async function invoke(name: string, lock: Case['lock'], call: Call) {
+  async function invoke(name: string, { lock, hasNeighbour }: Case, call: Call) {
+    neighbour.actDuring('')
+    if (hasNeighbour && name === 'first') call.pauses.beforeStep = neighbour.actDuring
     calls.set(name, call)
     const { mode, steps, callerSteps, cancel, ends } = call.method
     const isLocal = mode === 'local' || mode === 'guarded'
@@ -107,8 +113,9 @@ export async function startSubject(url: string, tables: Record<string, string>) 
   }
 
   return {
-    run: (given: Case) => schedule(given, (name, call) => invoke(name, given.lock, call)),
-    close: () => Promise.all(Object.values(contexts).map((context) => context.close())),
+    run: (given: Case) => schedule(given, (name, call) => invoke(name, given, call)),
+    unrelatedRollbacks: neighbour.rollbacks,
+    close: () => Promise.all([neighbour, ...Object.values(contexts)].map((one) => one.close())),
   }
 }
 
