@@ -2,18 +2,27 @@
  * Adds columns to an application's query, and removes them from its result. They come last, so that `ORDER BY 1`
  * keeps its meaning.
  */
+import type { SqlDialect } from '@lockstep/drivers'
+import { maskSql } from './masked-sql.ts'
+import { findEndOfColumns } from './select-clauses.ts'
 
 type Fields = Record<string, unknown>
 
 const nameAt = (index: number): string => `lockstep_hidden${index}`
 
-/** `end` is the offset at which the query's own columns end. */
-export function addHiddenColumns(sql: string, end: number, expressions: readonly string[]): string {
-  const head = sql.slice(0, end)
+/** `start` is an offset within the query's columns, if the whole query may be in parentheses. */
+export function addHiddenColumns(
+  sql: string,
+  dialect: SqlDialect,
+  expressions: readonly string[],
+  start = 0,
+): string {
+  const masked = maskSql(sql, dialect)
+  const end = start + findEndOfColumns(masked.slice(start))
   // PostgreSQL allows a query without columns.
-  const separator = /^\s*select\s*$/i.test(head) ? '' : ','
+  const separator = /(?:^|[()])\s*select\s*$/i.test(masked.slice(0, end)) ? '' : ','
   const columns = expressions.map((one, at) => `${one} as ${nameAt(at)}`)
-  return `${head}${separator} ${columns.join(', ')} ${sql.slice(end)}`
+  return `${sql.slice(0, end)}${separator} ${columns.join(', ')} ${sql.slice(end)}`
 }
 
 /** Removes the columns from a result of `mysql2`, `pg` or SQLite. Returns the values of each. */

@@ -53,6 +53,8 @@ export interface Attempt<Value> {
   isLocked(error: unknown): boolean
   /** Rolls the statement back and frees its database locks, which the other transaction may need. */
   undo?(): Promise<void>
+  /** How often it is retried even if the time is up. Default: 0. */
+  readonly retriesMin?: number
 }
 
 /** Whether an error says that another transaction has a global lock. */
@@ -94,7 +96,7 @@ export async function whenUnlocked<Value>(
         if (!attempt.isLocked(cause) || cause instanceof NotRepeatableError) throw cause
         last = cause
       }
-      if (clock.elapsed() >= until) {
+      if (clock.elapsed() >= until && pauses >= (attempt.retriesMin ?? 0)) {
         const text = `gave up after ${lockWaitMs} ms: ${messageOf(last)}`
         throw new TxError('row-locked', text, { cause: last })
       }

@@ -47,29 +47,49 @@ export function findSelectClauses(masked: string): SelectClauses | undefined {
   const where = outer.slice(0, tail).search(keywords.where)
   const isMerged =
     keywords.merging.test(outer) ||
-    keywords.aggregate.test(masked.slice(0, from) + masked.slice(tail))
+    keywords.aggregate.test(withoutSubqueries(masked.slice(0, from) + masked.slice(tail)))
   // Masking leaves an executable comment, within which nothing can be added.
   const returnsRows = !isMerged && !outer.slice(from).includes('*/')
   return { from, where: where < 0 ? tail : where, tail, locking, returnsRows }
 }
 
-/** The clauses of the query, perhaps a subquery, that has the statement's only `SKIP LOCKED`. */
-export function findSkippingClauses(masked: string): SelectClauses | undefined {
-  const [skip, another] = masked.matchAll(/\bskip\s+locked\b/gi)
-  if (skip === undefined || another !== undefined) return undefined
-  const open: number[] = []
-  for (const { 0: bracket, index } of masked.slice(0, skip.index).matchAll(/[()]/g))
-    if (bracket === '(') open.push(index + 1)
-    else open.pop()
-  return findSelectClauses(masked.slice(open.at(-1), skip.index).padStart(skip.index))
+function withoutSubqueries(masked: string): string {
+  let depth = 0
+  return masked.replace(/\(\s*select\b|[()]|[^()]+/gi, (part) => {
+    if (part.startsWith('(') && (depth > 0 || part !== '(')) depth++
+    else if (depth === 0) return part
+    else if (part === ')') depth--
+    return ' '
+  })
 }
 
-/** Adds a condition to the `WHERE` clause. The offsets before that clause stay valid. */
-export function addCondition(
-  sql: string,
-  { where, tail }: SelectClauses,
-  condition: string,
-): string {
-  const own = where === tail ? '' : `(${sql.slice(where + 'where'.length, tail)}) and `
-  return `${sql.slice(0, where)} where ${own}${condition} ${sql.slice(tail)}`
+/** The queries and subqueries with `SKIP LOCKED`. Each reaches from `start` to the `end` of those words. */
+export function findSkippingQueries(
+  masked: string,
+): readonly { readonly start: number; readonly end: number; readonly clauses: SelectClauses }[] {
+  const open: number[] = []
+  const ends = new Map<number, number>()
+  for (const { 0: found, index } of masked.matchAll(/[()]|\bskip\s+locked\b/gi))
+    if (found === '(') open.push(index + 1)
+    else if (found === ')') open.pop()
+    else ends.set(open.at(-1) ?? 0, index + found.length)
+  return [...ends].flatMap(([start, end]) => {
+    const clauses = findSelectClauses(masked.slice(start, end).padStart(end))
+    return clauses?.returnsRows === true ? { start, end, clauses } : []
+  })
+}
+
+/** Adds a condition to the `WHERE` clause of each query. */
+export function addConditions(sql: string, conditions: ReadonlyMap<SelectClauses, string>): string {
+  const insertions = [...conditions].flatMap(([{ where, tail }, condition]) =>
+    where === tail
+      ? { at: tail, text: ` where ${condition} ` }
+      : [
+          { at: where + 'where'.length, text: ' (' },
+          { at: tail, text: `) and ${condition} ` },
+        ],
+  )
+  return insertions
+    .toSorted((one, other) => other.at - one.at)
+    .reduce((edited, { at, text }) => edited.slice(0, at) + text + edited.slice(at), sql)
 }

@@ -14,7 +14,7 @@ test.each([
 ])('%s locks rows of %j', async (sql, aliases) => {
   const select = await lockingSelectIn(sql)
   expect(select?.tables.map(({ alias }) => alias)).toEqual(aliases)
-  expect(select?.endOfColumns).toBe(aliases && sql.indexOf('from'))
+  expect(select?.start).toBe(aliases && 'select '.length)
 })
 
 test.each(['select 1; select * from a for update', 'select * from (select * from a for share) b'])(

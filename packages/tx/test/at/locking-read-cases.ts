@@ -27,7 +27,7 @@ export function lockingReadsHold(database: LivingDatabase): void {
       const reads = fc.record({
         order: fc.constantFrom('id', '1 desc', 'value', 'c.worth desc, id', 'worth * -1'),
         limit: fc.integer({ min: 1, max: 7 }),
-        change: fc.constantFrom('owner = 1', 'worth = 0', 'worth = 9'),
+        change: fc.constantFrom('owner = 1', 'worth = 0', 'worth = 9', 'worth = null'),
         id: fc.constantFrom(...ids),
       })
       const waits = fc.asyncProperty(reads, async ({ order, limit, change, id }) => {
@@ -66,6 +66,18 @@ export function lockingReadsHold(database: LivingDatabase): void {
       expect(await attempt(mode, choice, either)).toEqual([{ id: 4 }, { id: 5 }])
       const one = 'select id from coupon where id = 2 for update skip locked'
       expect(await attempt(mode, choice, one)).toEqual([])
+    })
+
+    test.each(modes)('in %s skips by a key in another order than the columns', async (mode) => {
+      await plain(
+        'create table if not exists pair (a int, b int, primary key (b, a))',
+        'delete from pair',
+        'insert into pair values (1, 2), (2, 1)',
+      )
+      await database.enable(['pair'])
+      await using _ = await hold('update pair set a = a where a = 1')
+      const sql = 'select a, (select max(id) from coupon) as most from pair for update skip locked'
+      expect(await attempt(mode, choice, sql)).toEqual([{ a: 2, most: 6 }])
     })
 
     if (database.dialect === 'postgres') return

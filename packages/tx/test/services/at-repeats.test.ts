@@ -129,6 +129,13 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
       },
     )
 
+    test('so does one whose variable only a routine names', async () => {
+      const sql = rankBy('next_place(id)')
+      // The pool hands out the connection that was released last.
+      await plain(start)
+      expect(await disturbed(sql, ownRow).attempt(mode, 'conditions', sql, places)).toEqual(ranked)
+    })
+
     test('one that takes a named lock is refused instead', async () => {
       const sql = rankBy(`get_lock('${mode}', 0)`)
       const { attempt, runs } = disturbed(sql, ownRow)
@@ -204,6 +211,8 @@ describe.skipIf(!hasServer('postgres'))('in PostgreSQL', () => {
       "create function visit(x int) returns int language sql as 'update visits set n = n + 1 returning x'",
       "create function claim(x int) returns int language sql as 'select pg_try_advisory_lock(x)::int'",
       'create sequence places',
+      "alter table player alter place set default nextval('places')",
+      "create function next_place() returns int return nextval('places')",
     )
     await database.enable(['visits'])
   })
@@ -216,13 +225,16 @@ describe.skipIf(!hasServer('postgres'))('in PostgreSQL', () => {
   })
 
   describe.each(modes)('when %s must repeat a statement', (mode) => {
-    test.each([rank, 'update player set place = claim(id) where id = 2'])(
-      '%s is refused instead',
-      async (sql) => {
-        const { attempt, runs } = disturbed(sql, ownRow)
-        expect([await attempt(mode, 'conditions', sql), runs()]).toEqual(['row-locked', 1])
-      },
-    )
+    test.each([
+      rank,
+      ...['default', 'next_place()', `"nextval"('places')`].map(
+        (value) => `update player set place = ${value} where id < 4`,
+      ),
+      'update player set place = claim(id) where id = 2',
+    ])('%s is refused instead', async (sql) => {
+      const { attempt, runs } = disturbed(sql, ownRow)
+      expect([await attempt(mode, 'conditions', sql), runs()]).toEqual(['row-locked', 1])
+    })
 
     test('the writes of its function are undone', async () => {
       await plain('update visits set n = 0')

@@ -102,6 +102,15 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
     },
   )
 
+  test('another mode skips more locked rows than it meets one by one', async () => {
+    await plain('create table task (id int primary key) select 99 as id')
+    await database.enable(['task'])
+    const ids = Array.from({ length: 90 }, (_, at) => at)
+    await using _ = await hold(`insert into task values (${ids.join('), (')})`)
+    const next = 'select id from task order by id limit 1 for update skip locked'
+    expect(await attempt('xa', 'conditions', next)).toEqual([{ id: 99 }])
+  })
+
   test('by keys, a cascade and a large change wait only for their own rows', async () => {
     const rows = Array.from({ length: 3_000 }, (_, at) => `(${at}, ${at < 10 ? 1 : 2}, 0)`)
     await plain(
@@ -118,7 +127,7 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
     expect(await attempt('xa', 'keys', 'delete from cart where id = 2')).toBe('row-locked')
   })
 
-  test('AT keeps its connection after a duplicate key', async () => {
+  test('AT keeps its connection after a duplicate key or a refusal, and stops recording', async () => {
     const single = await create('single', 1)
     await single.query('create table one (id int primary key) select 1 as id')
     await mysqlAtResource(single).enable()
@@ -126,6 +135,10 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
     const before = await state()
     const insert = undecided(mysqlAtResource(single), (db) => db.query('insert one values (1)'))
     await expect(insert).rejects.toMatchObject({ code: 'ER_DUP_ENTRY' })
+    const read = undecided(mysqlAtResource(single), (db) =>
+      db.query('select 1 from none for update'),
+    )
+    await expect(read).rejects.toMatchObject({ code: 'cannot-undo' })
     expect(await state()).toEqual(before)
   })
 })

@@ -120,10 +120,7 @@ export class AutocommitStatements<Session> {
       const options = {
         ...this.#options,
         lockWaitMs: read?.onLocked === 'nowait' ? Math.min(lockWaitMs, nowaitMs) : lockWaitMs,
-        attempts: new Attempts({
-          keepsConnection: this.#kept !== undefined,
-          variables: this.#variables,
-        }),
+        attempts: new Attempts(this.#variables),
       }
       return await this.#duringMigrations(async (isFirst) => {
         const reach = await reachOf({ sql, values }, read?.table, { catalog, dialect, warnOnce })

@@ -16,8 +16,8 @@ export interface LockingRead {
   readonly select: string
   /** What it does about a locked row. */
   readonly onLocked: 'wait' | 'nowait' | 'skip locked'
-  /** The offset at which its columns end. `undefined` if it merges rows, so that it cannot return their keys. */
-  readonly endOfColumns: number | undefined
+  /** False if it merges rows, so that it cannot return their keys. */
+  readonly returnsRows: boolean
   /** The name by which it refers to its table. */
   readonly alias: string
   /** The name of the table, without quotes. */
@@ -32,7 +32,8 @@ export interface LockingRead {
 
 const undoable = /^[\s(]*(?:select|insert|update|delete|replace|with)\b[^;]*(?:;\s*)?$/i
 const locking = /\bfor\s+(?:update|share)\b|\block\s+in\s+share\s+mode\b/gi
-const lockingClause = /^for\s+update(?:\s+(?:(nowait)|(skip)\s+locked))?[\s;]*$/i
+const lockingClause =
+  /^for\s+update(?:\s+of\s+[^\s,;]+)?(?:\s+(?:(nowait)|(skip)\s+locked))?[\s;]*$/i
 const oneTable = new RegExp(
   `^\\s*(?<table>${anyName})(?:\\s+(?:as\\s+)?(?<alias>${anyName}))?\\s*$`,
   'diu',
@@ -60,7 +61,7 @@ export function lockingReadIn(
   const read = locks === 1 ? partsOf(sql, masked, values ?? []) : undefined
   if (read !== undefined) return read
   const text =
-    "a locking read must be 'SELECT … FROM table … FOR UPDATE', with one table and a ? for each value"
+    "a locking read must be 'SELECT … FROM table … FOR UPDATE', with one table and a ? for each value. The table takes no database name or index hint, and SKIP LOCKED no aggregate"
   throw new TxError('cannot-undo', text)
 }
 
@@ -84,7 +85,7 @@ function partsOf(sql: string, masked: string, values: unknown): LockingRead | un
   return {
     select: sql.slice(0, end),
     onLocked: skip === undefined ? unlessSkipping : 'skip locked',
-    endOfColumns: returnsRows ? clauses.from : undefined,
+    returnsRows,
     alias: sql.slice(from).slice(...(alias ?? table)),
     table: unquoted(name),
     target: alias === undefined ? name : `${name} as ${sql.slice(from).slice(...alias)}`,

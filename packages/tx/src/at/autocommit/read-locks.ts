@@ -30,7 +30,7 @@ export async function readAndLock<Result>(
   read: LockingRead,
   { database, engine, reach, run, send }: Context<Result>,
 ): Promise<Result> {
-  const { onLocked, endOfColumns, alias, target } = read
+  const { onLocked, returnsRows, alias, target } = read
   const { names } = reach.outline
   const { columns = [] } =
     reach.tables.find(({ name }) => names.key(name) === names.key(read.table)) ?? {}
@@ -40,13 +40,13 @@ export async function readAndLock<Result>(
   const clause = onLocked === 'wait' ? 'for update' : `for update ${onLocked}`
   const select = read.select + (database.builtOn ? clause : database.dialect.forUpdate)
   const key = keyOf({ columns })
-  if (endOfColumns === undefined || key.length === 0) {
+  if (!returnsRows || key.length === 0) {
     refuseEffects(read, engine, reach)
     const result = await send(select)
     await send(`${lock} ${read.where}`, read.values)
     return result
   }
-  const result = await send(addHiddenColumns(select, endOfColumns, [imageOf(engine, alias, key)]))
+  const result = await send(addHiddenColumns(select, engine.dialect, [imageOf(engine, alias, key)]))
   const [keys = []] = takeHiddenColumns(result, 1)
   for (let start = 0; start < keys.length; start += batchSize) {
     const rows = keys.slice(start, start + batchSize).map((image) => hasKey(key, image))

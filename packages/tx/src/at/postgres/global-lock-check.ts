@@ -59,7 +59,7 @@ export async function withGlobalLockCheck(
     return `lockstep.check_row(${alias}.tableoid, row(${columns}))`
   })
   if (checks.length === 0) return () => run(...statement)
-  const text = addHiddenColumns(textOfStatement(statement), select.endOfColumns, checks)
+  const text = addHiddenColumns(textOfStatement(statement), 'postgres', checks, select.start)
   const [sql, ...rest] = statement
   const changed = typeof sql === 'string' ? text : { ...sql, ...renamed(sql), text }
   return async () => {

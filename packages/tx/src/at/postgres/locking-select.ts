@@ -1,8 +1,6 @@
 import { textBytes } from '@lockstep/process/validation'
 import type { Node, SelectStmt } from 'libpg-query'
 import { TxError } from '../../core/tx-error.ts'
-import { maskSql } from '../../local/masked-sql.ts'
-import { findEndOfColumns } from '../../local/select-clauses.ts'
 
 /** A table in a statement, with its name as the statement has it. */
 interface TableInStatement {
@@ -14,8 +12,8 @@ interface TableInStatement {
 
 /** A `SELECT … FOR UPDATE`. */
 export interface LockingSelect {
-  /** The offset at which its columns end. */
-  readonly endOfColumns: number
+  /** The offset of its first column. */
+  readonly start: number
   readonly tables: readonly TableInStatement[]
 }
 
@@ -46,7 +44,7 @@ export async function lockingSelectIn(sql: string): Promise<LockingSelect | unde
   }
   const start = indexOfByte(sql, firstColumnOf(select))
   return {
-    endOfColumns: start + findEndOfColumns(maskSql(sql, 'postgres').slice(start)),
+    start,
     tables: lockedTablesOf(select),
   }
 }

@@ -86,6 +86,8 @@ function columnOf(described: TextRow): MysqlColumn {
   return {
     name: String(name),
     described,
+    // MySQL does not quote a string here. Only MariaDB's sequences have an effect.
+    fallback: fallback?.startsWith('nextval(') === true ? fallback : null,
     type: isDouble ? mysqlDouble : `${type} ${charset ?? ''}`.trim(),
     isKey: role === 'PRI',
     isStored,

@@ -103,11 +103,11 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
         const reported = guard.isBusy ? error : ((await earlyEndCheck?.explain(error)) ?? error)
         // The server rolls back what a closed connection left. After a failure or a timeout, the work could
         // not reset its variables.
+        const isUsable = !guard.hasFailed || (isAt && isOrdinaryFailure(error))
+        const resets = isAt ? [endRecording, ...(reader?.attempts?.takeResets() ?? [])] : []
         if (guard.isBusy) await interrupt(this.builtOn, connection)
-        else if (isAt && isOrdinaryFailure(error) && !deadline.aborted)
-          await rollBack(connection, completion, endRecording)
-        else if (guard.hasFailed || deadline.aborted) connection.release(true)
-        else await rollBack(connection, completion)
+        else if (isUsable && !deadline.aborted) await rollBack(connection, completion, resets)
+        else connection.release(true)
         throw reported
       }
     })
@@ -121,7 +121,7 @@ function isOrdinaryFailure(error: unknown): boolean {
 async function rollBack(
   connection: SqlConnection,
   completion: string,
-  ...resets: readonly string[]
+  resets: readonly string[],
 ): Promise<void> {
   try {
     for (const sql of [...resets, `rollback${completion}`])

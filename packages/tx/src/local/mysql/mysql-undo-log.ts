@@ -34,6 +34,8 @@ import { type MysqlShape, readRoutines, readShape } from './mysql-shapes.ts'
 export const queuedMs: Milliseconds = 10
 /** A test that reads a table may queue behind a migration, which waits for the tested transaction. */
 const testMs: Milliseconds = 1_000
+/** After this many locked rows, `SKIP LOCKED` no longer skips them one attempt at a time. */
+const metLocksMax = 3
 /** The warning for a test that compares the name of an enum's value with a number. Its result is then wrong. */
 const truncatedValue = '1292'
 
@@ -127,16 +129,17 @@ export class MysqlUndoLog implements UndoLog<MysqlShape> {
     return `lockstep_key in (${listOf(keys)})`
   }
 
-  /** Another mode cannot read the locks within its statement. It lists them once it has met one. */
-  async isUnlocked(table: LockedTable<MysqlShape>, hasMetLock: boolean): Promise<string> {
+  /** Another mode cannot read the locks within its statement. It lists those that it has met, or in the end all. */
+  async isUnlocked(table: LockedTable<MysqlShape>, met: readonly string[]): Promise<string> {
     const [{ shape }, key] = [table, this.rowKey(table)]
     if (!this.isOutside)
       return `(select 1 from ${ownTable(shape, 'change')}
         where relation = ${hexLiteral(shape.name)} and row_key = ${key} and branch <> @lockstep_branch limit 1) is null`
-    const rows = hasMetLock
-      ? await this.#rows(`select distinct row_key ${this.#locksOf(shape)}`)
-      : []
-    const keys = rows.map((row) => String(row['row_key']))
+    const rows =
+      met.length > metLocksMax
+        ? await this.#rows(`select distinct row_key ${this.#locksOf(shape)}`)
+        : []
+    const keys = [...met, ...rows.map((row) => String(row['row_key']))]
     return keys.length === 0 ? 'true' : `${key} not in (${listOf(keys)})`
   }
 

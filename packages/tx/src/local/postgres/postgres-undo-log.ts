@@ -34,6 +34,7 @@ select c.oid::regclass::text as name,
   array(
     select json_build_object('name', attname, 'isStored', true, 'isComparable', attgenerated <> 'v',
       'isKey', exists (select from pg_constraint where conrelid = c.oid and contype = 'p' and attnum = any (conkey)),
+      'fallback', case when attidentity <> '' then 'nextval()' when attgenerated = '' then pg_get_expr(adbin, adrelid) end,
       'roundsTo', substring(format_type(atttypid, atttypmod) from '^(?:date$|(?:numeric|timestamp)[(].*)'),
       'isFresh', attgenerated = '' and coalesce(pg_get_expr(adbin, adrelid) ~ 'nextval|uuid', true))
     from pg_attribute left join pg_attrdef on adrelid = attrelid and adnum = attnum
@@ -41,8 +42,8 @@ select c.oid::regclass::text as name,
   ) as columns,
   array(
     select to_json(array(
-      select attname from unnest((indkey::int2[])[:indnkeyatts - 1]) part
-      left join pg_attribute on attrelid = indrelid and attnum = part and indisunique
+      (select attname from unnest((indkey::int2[])[:indnkeyatts - 1]) with ordinality parts(part, place)
+       left join pg_attribute on attrelid = indrelid and attnum = part and indisunique order by place)
       union all select null where indpred is not null
     )) from pg_index where indrelid = c.oid and (indisunique or indisexclusion) order by not indisprimary
   ) as keys,
@@ -55,10 +56,6 @@ select c.oid::regclass::text as name,
     select prosrc from pg_trigger join pg_proc p on p.oid = tgfoid
     where tgrelid = c.oid and not tgisinternal and not starts_with(tgname, 'lockstep_')
   ) as triggers,
-  array(
-    select distinct pg_get_expr(adbin, adrelid) from pg_attrdef d
-    join pg_depend on classid = d.tableoid and objid = d.oid and refclassid = 'pg_proc'::regclass where adrelid = c.oid
-  ) as defaults,
   case when relkind = 'v' then pg_get_viewdef(c.oid) end as definition
 from pg_class c where c.oid = to_regclass($1)`
 
@@ -71,12 +68,15 @@ where provolatile = 'v' and lanname not in ('c', 'internal') and pronamespace <>
 const isTraceSince = (relation: string, since: string): string =>
   `marker.undone_at >= to_timestamp(${since}) and split_part(marker.id, ' ', 2) = ${relation}::oid::text`
 
+const partitionsOf = (name: string): string =>
+  `array(select relid from pg_partition_tree(to_regclass(${name})) union select to_regclass(${name}))`
+
 const activityQuery = (isOther: string): string => `
 with start as (select coalesce(nullif($2, '')::bigint, extract(epoch from statement_timestamp())::bigint - 2) as time)
 select time::text, exists (${undoneTableWith('select')}) as "seesUndone", array(
   select to_json(array(
     select lockstep.full_name(part)
-    from unnest(array(select relid from pg_partition_tree(to_regclass(name)) union select to_regclass(name))) part
+    from unnest(${partitionsOf('name')}) part
     where exists (select from lockstep.change where relation = part and ${isOther} offset 0)
       or exists (select from lockstep.branch marker where ${isTraceSince('part', 'time')} offset 0)
   )) from unnest(array(select json_array_elements_text($1::json))) with ordinality named(name, item) order by item
@@ -170,7 +170,8 @@ export class PostgresUndoLog implements UndoLog {
   async isUnlocked(table: LockedTable): Promise<string> {
     if (!(await this.#mayRead())) return 'true'
     return `not exists (select from lockstep.change lockstep_lock
-      where relation = ${table.alias}.tableoid and key = ${this.rowKey(table)} collate "default" and ${this.#isOther} offset 0)`
+      where relation = any (${partitionsOf(postgresLiteral(table.shape.name))})
+        and key = ${this.rowKey(table)} collate "default" and ${this.#isOther} offset 0)`
   }
 
   /** `passes` is a condition on `lockstep_image`. No image leaves the server. */

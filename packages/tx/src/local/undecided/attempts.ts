@@ -11,22 +11,18 @@
 import { NotRepeatableError } from '../lock-wait.ts'
 import type { Effects } from './effects.ts'
 
-interface AttemptOptions {
-  /** Variables belong to a connection, so they mean nothing unless all attempts share one. Default: true. */
-  readonly keepsConnection?: boolean
-  /** Those that the transaction has named. A trigger or routine that the account cannot read may assign them. */
-  readonly variables?: Iterable<string>
-}
+const copyAt = (index: number): string => `@lockstep_saved${index}`
 
 /** The attempts of one statement of the application. */
 export class Attempts {
   readonly #sent = new Set<string>()
-  readonly #keepsConnection: boolean
-  #saved: readonly string[]
+  readonly #named: readonly string[]
+  /** The variables that have a copy on the connection. */
+  #saved: readonly string[] = []
 
-  constructor({ keepsConnection = true, variables = [] }: AttemptOptions = {}) {
-    this.#keepsConnection = keepsConnection
-    this.#saved = [...variables]
+  /** `named` are the transaction's variables. A trigger or routine that the account cannot read may assign them. */
+  constructor(named: Iterable<string> = []) {
+    this.#named = [...named]
   }
 
   /** AT may send several statements for one of the application. */
@@ -47,17 +43,23 @@ export class Attempts {
   ): Promise<void> {
     this.admit(sql, effects)
     const [first = sql] = this.#sent
-    const isRepeat = this.hasSent(sql)
     this.#sent.add(sql)
-    if (first !== sql || !this.#keepsConnection) return
-    if (!isRepeat) this.#saved = [...new Set([...this.#saved, ...effects.variables])]
-    const assignments = this.#saved.map((variable, at) => {
-      const copy = `@lockstep_saved${at}`
-      if (!isRepeat) return `${copy} = ${variable}`
-      return variable.startsWith('@')
-        ? `${variable} = ${copy}`
-        : `${copy} = last_insert_id(${copy})`
-    })
-    if (assignments.length > 0) await query(`set ${assignments.join(', ')}`)
+    if (first !== sql) return
+    for (const reset of this.takeResets()) await query(reset)
+    const variables = [...new Set([...this.#named, ...effects.variables])]
+    if (variables.length === 0) return
+    await query(`set ${variables.map((one, at) => `${copyAt(at)} = ${one}`).join(', ')}`)
+    this.#saved = variables
+  }
+
+  /** The statements that restore the variables. Run them before a failed attempt gives up its connection. */
+  takeResets(): readonly string[] {
+    const assignments = this.#saved.map((one, at) =>
+      one.startsWith('@')
+        ? `${one} = ${copyAt(at)}`
+        : `${copyAt(at)} = last_insert_id(${copyAt(at)})`,
+    )
+    this.#saved = []
+    return assignments.length === 0 ? [] : [`set ${assignments.join(', ')}`]
   }
 }

@@ -1,7 +1,7 @@
 import { sqlFailureOf } from '@lockstep/drivers'
 import { addHiddenColumns, takeHiddenColumns } from '../hidden-columns.ts'
 import { isRowLocked, NotRepeatableError, whenUnlocked } from '../lock-wait.ts'
-import { addCondition } from '../select-clauses.ts'
+import { addConditions, type SelectClauses } from '../select-clauses.ts'
 import type { Attempts } from './attempts.ts'
 import { awaitCommits, awaitEnds, isPending, StaleResultError } from './conflict-wait.ts'
 import type { Dependency } from './dependencies.ts'
@@ -47,8 +47,8 @@ const savepoint = 'savepoint lockstep_check'
 export class CheckedStatement<Result> {
   readonly #context: Context<Result>
   readonly #isAt: boolean
-  /** Whether an attempt with `SKIP LOCKED` has returned a row under a global lock. */
-  #hasMetLock = false
+  /** The rows under a global lock that attempts with `SKIP LOCKED` have returned. */
+  readonly #met: Conflict[] = []
 
   constructor(context: Context<Result>) {
     this.#context = context
@@ -61,8 +61,8 @@ export class CheckedStatement<Result> {
     if (!transaction.log.driver.isPool) return await this.#attempt()
     try {
       const { dependencies, returning, skipping } = plan
-      const isUnchecked = this.#waitedAhead.length + dependencies.length === 0
-      return await (isUnchecked && !returning && !skipping ? this.#send() : this.#runByKind())
+      const checks = [dependencies, returning, skipping, this.#waitedAhead].flat()
+      return await (checks.length === 0 ? this.#send() : this.#runByKind())
     } catch (error) {
       if (isCausedByRows(error)) await this.#checkFailure(error)
       throw error
@@ -112,14 +112,16 @@ export class CheckedStatement<Result> {
     const { transaction, plan } = this.#context
     const run = (): Promise<Result> => this.#attempt()
     const isLocked = (error: unknown): boolean => error instanceof StaleResultError
-    if (!plan.mayWrite) return await whenUnlocked({ run, isLocked }, {})
+    // A slow statement uses up the time by itself, and `SKIP LOCKED` may meet several rows in turn.
+    const retriesMin = plan.skipping.length > 0 ? 5 : 1
+    if (!plan.mayWrite) return await whenUnlocked({ run, isLocked, retriesMin }, {})
     await transaction.query(savepoint)
     const undo = async (): Promise<void> => {
       await transaction.query(`rollback to ${savepoint}`)
       if ((await transaction.wasRollbackPartial?.()) === true)
         throw new NotRepeatableError('a change of a table without transactions')
     }
-    const result = await whenUnlocked({ run, isLocked, undo }, {})
+    const result = await whenUnlocked({ run, isLocked, undo, retriesMin }, {})
     if (transaction.keepsSavepoint !== true) await transaction.query(`release ${savepoint}`)
     return result
   }
@@ -133,18 +135,18 @@ export class CheckedStatement<Result> {
     const { result, returned } = await this.#sendRewritten()
     const isEmpty = transaction.countRows(result) === 0
     const due = plan.dependencies.filter(
-      ({ when }) => when === 'always' || (when === 'if-none' && isEmpty),
+      ({ when }) => when !== 'ahead' && (when !== 'if-none' || isEmpty),
     )
     const view = this.#viewOf(log, plan.changes)
     const later = await watch.conflicts([...(log.driver.isPool ? due : []), ...returned], view)
-    const past = new Set(earlier.flatMap((one) => (isPending(one) ? [] : one.trace)))
-    const undone = later.find((one) => !isPending(one) && !past.has(one.trace))
-    const toSkip = plan.skipping && later.find(({ dependency }) => returned.includes(dependency))
-    const stale = undone ?? toSkip
-    this.#hasMetLock ||= toSkip !== undefined
+    const isAwaited = (one: Conflict): boolean => isPending(one) && one.dependency.when !== 'if-new'
+    const known = new Set(earlier.flatMap((one) => (isAwaited(one) ? [] : one.trace)))
+    const met = later.filter((one) => plan.skipping.length > 0 && returned.includes(one.dependency))
+    this.#met.push(...met)
+    const stale = later.find((one) => !isAwaited(one) && !known.has(one.trace)) ?? met[0]
     if (stale !== undefined) throw new StaleResultError(stale, reader)
     const carried = earlier.filter(({ dependency }) => due.includes(dependency))
-    await awaitCommits(log, reader, [...carried, ...later].filter(isPending))
+    await awaitCommits(log, reader, [...carried, ...later].filter(isAwaited))
     return result
   }
 
@@ -155,7 +157,9 @@ export class CheckedStatement<Result> {
     const dependencies = [...plan.dependencies, ...this.#waitedAhead]
     const view = { ...this.#viewOf(log, []), changing: log.isOutside ? [] : plan.changes }
     const conflicts = await watch.conflicts(dependencies, view)
-    const awaited = conflicts.filter((one) => isPending(one) && one.dependency.when !== 'if-none')
+    const awaited = conflicts.filter(
+      (one) => isPending(one) && ['always', 'ahead'].includes(one.dependency.when),
+    )
     if (awaited.length === 0) return conflicts
     await awaitEnds(log, reader, awaited)
     return await watch.conflicts(dependencies, view)
@@ -172,23 +176,28 @@ export class CheckedStatement<Result> {
   async #sendRewritten(): Promise<{ result: Result; returned: readonly Dependency[] }> {
     const { transaction, statement, plan } = this.#context
     const [{ log }, { skipping, returning }] = [transaction, plan]
-    let sql: string | undefined
-    if (skipping !== undefined) {
-      const conditions: string[] = []
-      for (const table of skipping.tables)
-        conditions.push(await log.isUnlocked(table, this.#hasMetLock))
-      sql = addCondition(statement.sql, skipping.clauses, conditions.join(' and '))
+    const conditions = new Map<SelectClauses, string>()
+    for (const { clauses, tables } of skipping) {
+      const parts: string[] = []
+      for (const table of tables) {
+        const met = this.#met.filter(({ dependency }) => dependency.shape === table.shape)
+        parts.push(
+          await log.isUnlocked(
+            table,
+            met.flatMap(({ key }) => key ?? []),
+          ),
+        )
+      }
+      conditions.set(clauses, parts.join(' and '))
     }
-    if (returning === undefined || this.#isAt)
-      return { result: await this.#send(sql), returned: [] }
-    const { clauses, tables } = returning
-    const text = sql ?? statement.sql
-    const isShifted = skipping !== undefined && skipping.clauses.where < clauses.from
-    const end = clauses.from + (isShifted ? text.length - statement.sql.length : 0)
-    const columns = tables.map((table) => log.rowKey(table))
-    const result = await this.#send(addHiddenColumns(text, end, columns))
-    const keys = takeHiddenColumns(result, tables.length)
-    const returned = tables.flatMap(({ shape, alias }, at): Dependency[] => {
+    const sql = conditions.size === 0 ? undefined : addConditions(statement.sql, conditions)
+    if (returning.length === 0 || this.#isAt) return { result: await this.#send(sql), returned: [] }
+    const columns = returning.map((table) => log.rowKey(table))
+    const result = await this.#send(
+      addHiddenColumns(sql ?? statement.sql, log.driver.dialect, columns),
+    )
+    const keys = takeHiddenColumns(result, columns.length)
+    const returned = returning.flatMap(({ shape, alias }, at): Dependency[] => {
       if (keys[at]?.length === 0) return []
       const condition = [log.hasKeyAmong({ shape, alias }, [...new Set(keys[at])])]
       const tests = [{ alias, condition, columns: new Set([]), reads: [], isExact: true }]
@@ -219,7 +228,9 @@ export class CheckedStatement<Result> {
   async #checkFailure(error: unknown): Promise<void> {
     const { transaction, reader, statement, plan, changedRows } = this.#context
     const duplicates = sqlFailureOf(error) === 'duplicate' ? plan.duplicates : []
-    const all = [...plan.dependencies, ...duplicates].filter(({ when }) => when !== 'ahead')
+    const all = [...plan.dependencies, ...duplicates].filter(
+      ({ when }) => when === 'always' || when === 'if-none',
+    )
     const log = transaction.logAfterFailure ?? transaction.log
     try {
       const [undone] = await this.#awaitCurrent(log, all)

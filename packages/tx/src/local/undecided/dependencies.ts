@@ -1,7 +1,7 @@
 /** Says for which rows of a table a statement waits, under each choice of `globalLockCheck`. */
 import type { SqlDialect } from '@lockstep/drivers'
 import { type Condition, duplicatesOf, joined, keyFiltersOf, ownFiltersOf } from './conditions.ts'
-import { isStateless, mentionsIn, type Shapes } from './expressions.ts'
+import { isRepeatable, isStateless, mentionsIn, type Shapes } from './expressions.ts'
 import { isLimited, limitedTest } from './limits.ts'
 import { quoteName } from './quote-name.ts'
 import type { Source } from './sources.ts'
@@ -19,8 +19,9 @@ export interface Dependency extends Pick<ChangeQuery, 'shape' | 'images'> {
    * - `always`: before and after it runs.
    * - `if-none`: afterwards, if it has found no row.
    * - `ahead`: before it runs. Something else finds these rows later, but this wait blocks no rollback.
+   * - `if-new`: never, because it skips them. It is repeated if one was locked while it ran.
    */
-  readonly when: 'always' | 'if-none' | 'ahead'
+  readonly when: 'always' | 'if-none' | 'ahead' | 'if-new'
 }
 
 /** What is known of a whole statement. */
@@ -32,6 +33,10 @@ export interface Analysis {
   readonly only: Source | undefined
   /** The tables of a locking read whose rows are checked by the keys that it returns. */
   readonly returned: readonly Source[]
+  /** The tables whose globally locked rows the statement is made to skip. */
+  readonly filtered: readonly Source[]
+  /** Whether it locks rows through a view or a derived table, whose sources only read. */
+  readonly locksReadRows: boolean
   readonly callsRoutines: boolean
 }
 
@@ -41,7 +46,7 @@ export function byConditions(source: Source, shape: Shape, analysis: Analysis): 
   const { role, skipsLocked = false } = source
   if (isClaim(source, shapes) || (skipsLocked && returned.includes(source))) return []
   const read = readBy(source, shape, analysis)
-  if (skipsLocked) return [{ ...read, images: 'current' }]
+  if (skipsLocked) return [lockedRows(read, source, analysis)]
   const hasPlainLimit =
     source === only &&
     isLimited(source) &&
@@ -57,21 +62,26 @@ export function byConditions(source: Source, shape: Shape, analysis: Analysis): 
  * leaves the other locking reads, and a statement on one table that finds nothing.
  */
 export function byKeys(source: Source, shape: Shape, analysis: Analysis): Dependency[] {
-  const { shapes, dialect, only, returned, callsRoutines } = analysis
-  const isTestable = source === only && !callsRoutines && source.filters.every(isStateless)
+  const { shapes, dialect, only, returned, locksReadRows, callsRoutines } = analysis
+  const isTestable =
+    source === only && source.filters.every(callsRoutines ? isRepeatable : isStateless)
   const whole = isTestable ? [wholeTest(source, shapes)] : []
   const read = readBy(source, shape, analysis)
   const matching = { ...read, tests: [...whole, ...read.tests] }
   const isUnseen =
-    source.role === 'locked' && !returned.includes(source) && !isChangedToo(source, shapes)
-  const unseen: Dependency[] = isUnseen ? [{ ...matching, images: 'current' }] : []
+    (source.role === 'locked' || locksReadRows) &&
+    !returned.includes(source) &&
+    !isChangedToo(source, shapes)
+  const unseen: Dependency[] = isUnseen ? [lockedRows(matching, source, analysis)] : []
   if (source.skipsLocked === true || isClaim(source, shapes) || !isOnOneTable(shapes)) return unseen
   const reached = whole.flatMap((test) =>
     isLimited(source) ? (limitedTest(test, source, shapes, dialect) ?? []) : test,
   )
   const missed = whole.map((test) => ifNoRowMatches(test, source, shape))
+  // The result does not tell whether a `WITH` query or an aggregate has found a row.
+  if (source.role === 'changed' && source.within.length > 0) return [matching]
+  if (isUnseen) return [...unseen, { ...matching, tests: [...missed, ...matching.tests] }]
   return [
-    ...unseen,
     { ...matching, when: 'if-none', isLocked: read.isLocked && isTestable },
     { shape, when: 'ahead', images: 'current', isLocked: true, tests: reached },
     { shape, when: 'ahead', images: 'all', isLocked: true, tests: missed },
@@ -99,6 +109,10 @@ export function byDuplicates(
   const exact = found.filter(({ isExact }) => isExact)
   const others = found.filter(({ isExact }) => !isExact && isOnOneTable(shapes))
   return { dependencies: [...on(exact, 'always'), ...on(others, 'if-none')], count: found.length }
+}
+
+function lockedRows(rows: Dependency, source: Source, { filtered }: Analysis): Dependency {
+  return { ...rows, images: 'current', when: filtered.includes(source) ? 'if-new' : 'always' }
 }
 
 function readBy(

@@ -9,7 +9,7 @@ export interface Effects {
   readonly variables: readonly string[]
   /** A function whose effect cannot be undone, such as `get_lock`. */
   readonly lasting: string | undefined
-  /** Whether the statement itself takes values from a sequence. */
+  /** Whether it takes values from a sequence, other than the generated keys of defaults and triggers. */
   readonly usesSequence: boolean
   /** Whether it may write through a routine of the application, even if it finds no row. */
   readonly callsRoutines: boolean
@@ -33,7 +33,8 @@ const call = new RegExp(
   String.raw`(?=\S)(?:(?<!\binto\s+)${name}(?=\s*\()|(?<=\bcall\s+)${name})`,
   'gi',
 )
-const beforeList = /^(?:conflict|value|set|index|key|over|lateral|materialized)$/
+/** Keywords and built-in functions that are common in writes, and not worth a look at the catalog. */
+const notRoutine = /^(?:nextval|conflict|value|set|index|key|over|lateral|materialized)$/
 const variable = new RegExp(`(?<!@)@(?:[${letter}.]+|"+)`, 'g')
 const lastingCall =
   /\b(?:(?:get_lock|release_lock|release_all_locks|setval|pg_(?:try_)?advisory_(?:un)?lock\w*|dblink\w*)(?=\s*\()|into\s+(?:out|dump)file\b)/i
@@ -47,8 +48,9 @@ export function findVariables(sql: string, dialect: SqlDialect): readonly string
 
 /** The effects that a statement's own text shows. */
 export function visibleEffects(sql: string, dialect: SqlDialect): Effects {
-  const masked = codeIn(sql, dialect)
-  const assigns = /:=|\b(?:into|set)\s*@|\bcall\b/i.test(masked)
+  // A function's name may be quoted.
+  const masked = `${codeIn(sql, dialect)} ${findCalls(sql, dialect).join('() ')}()`
+  const assigns = /:=|\binto\s*@|\bcall\b|(?:\bset|,)\s*@[^\s,=]+\s*=/i.test(masked)
   const variables = [
     ...(assigns ? findVariables(sql, dialect) : []),
     ...(/\blast_insert_id\b/i.test(masked) ? ['last_insert_id()'] : []),
@@ -68,15 +70,17 @@ export async function findEffects(
   findRoutines: FindRoutines,
 ): Promise<Effects> {
   const own = visibleEffects(statement, dialect)
-  const called = await calledBy([statement, ...expressions], dialect, findRoutines)
+  const called = await calledBy([statement], dialect, findRoutines)
+  const implied = await calledBy(expressions, dialect, findRoutines)
   const triggered = await calledBy(triggers, dialect, findRoutines)
-  const others = [...expressions, ...called, ...triggers, ...triggered]
-  const all = [own, ...others.map((one) => visibleEffects(one, dialect))]
+  const direct = [own, ...called.map((one) => visibleEffects(one, dialect))]
+  const others = [...expressions, ...implied, ...triggers, ...triggered]
+  const all = [...direct, ...others.map((one) => visibleEffects(one, dialect))]
   return {
     variables: [...new Set(all.flatMap(({ variables }) => variables))],
     lasting: all.find(({ lasting }) => lasting !== undefined)?.lasting,
-    usesSequence: own.usesSequence,
-    callsRoutines: called.length > 0,
+    usesSequence: direct.some(({ usesSequence }) => usesSequence),
+    callsRoutines: called.length + implied.length > 0,
   }
 }
 
@@ -88,9 +92,9 @@ async function calledBy(
 ): Promise<readonly string[]> {
   const [seen, bodies] = [new Set<string>(), [] as string[]]
   for (let depth = 0, texts = roots; depth < callDepthMax; depth++) {
-    const calls = texts.flatMap((sql) => matchesOf(call, codeIn(sql, dialect), sql))
-    const names = [...new Set(calls.map((one) => bare(one).toLowerCase()))].filter(
-      (one) => !harmless.has(one) && !beforeList.test(one) && !seen.has(one),
+    const calls = texts.flatMap((sql) => findCalls(sql, dialect))
+    const names = [...new Set(calls)].filter(
+      (one) => !harmless.has(one) && !notRoutine.test(one) && !seen.has(one),
     )
     if (names.length === 0) break
     for (const one of names) seen.add(one)
@@ -98,6 +102,10 @@ async function calledBy(
     bodies.push(...texts)
   }
   return bodies
+}
+
+function findCalls(sql: string, dialect: SqlDialect): readonly string[] {
+  return matchesOf(call, codeIn(sql, dialect), sql).map((one) => bare(one).toLowerCase())
 }
 
 /** The masked text. The code of PostgreSQL's `DO` is a string, and so stays as it is. */

@@ -1,6 +1,6 @@
 /**
  * Narrows a test to the rows that a `LIMIT` reaches. The server finds the last of them in the table, and an image
- * that sorts after it cannot matter. The primary key breaks ties, and a comparison with null keeps the image.
+ * that sorts after it cannot matter. The primary key breaks ties.
  */
 import type { SqlDialect } from '@lockstep/drivers'
 import { joined } from './conditions.ts'
@@ -103,15 +103,22 @@ function rowAt(
 
 /** A condition that the row of `query` is missing, or does not sort before the image. */
 function notExists(query: Fragment, keys: readonly SortKey[], dialect: SqlDialect): Fragment {
-  const compared = ({ value }: SortKey, at: number, operator: string): Fragment => [
+  const compared = (value: Fragment, at: number, operator: string, nulls: string[]): Fragment => [
     `lockstep_sort${at} ${operator} (`,
     ...value,
-    ')',
+    `) or lockstep_sort${at} is ${nulls[0]} and (`,
+    ...value,
+    `) is ${nulls[1]}`,
   ]
-  const sortsBefore = keys.map((key, at) => {
-    const ties = keys.slice(0, at).map((one, earlier) => compared(one, earlier, '='))
-    const operator = key.direction[0]?.word === 'desc' ? '>' : '<'
-    return joined([...ties, compared(key, at, operator)], 'and')
+  const ties = keys.map(({ value }, at) => compared(value, at, '=', ['null', 'null']))
+  const sortsBefore = keys.map(({ value, direction }, at) => {
+    const has = (word: string): boolean => direction.some((one) => one.word === word)
+    const hasNullsFirst = has('nulls') ? has('first') : has('desc') === (dialect === 'postgres')
+    const nulls = hasNullsFirst ? ['null', 'not null'] : ['not null', 'null']
+    return joined(
+      [...ties.slice(0, at), compared(value, at, has('desc') ? '>' : '<', nulls)],
+      'and',
+    )
   })
   // PostgreSQL would run a derived table again for each image.
   const select =

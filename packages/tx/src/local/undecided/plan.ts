@@ -1,7 +1,5 @@
 /** Works out on which rows of AT's tables a statement depends, and whether it can be repeated. */
 import type { SqlDialect } from '@lockstep/drivers'
-import { maskSql } from '../masked-sql.ts'
-import { findSelectClauses, findSkippingClauses, type SelectClauses } from '../select-clauses.ts'
 import { joinedConditionsOf, keyFiltersOf } from './conditions.ts'
 import {
   type Analysis,
@@ -12,19 +10,13 @@ import {
 } from './dependencies.ts'
 import { type Code, type Effects, findEffects, type FindRoutines } from './effects.ts'
 import type { Shapes } from './expressions.ts'
-import { isLimited } from './limits.ts'
+import { findLockingQueries, type LockingQueries } from './locking-queries.ts'
 import { type Source, sourcesOf } from './sources.ts'
-import { splitAt, tokensOf } from './tokens.ts'
-import type { LockedTable, SentStatement, Shape } from './undo-log.ts'
+import { isAlike, isSubquery, splitAt, type Tokens, tokensOf } from './tokens.ts'
+import type { SentStatement, Shape } from './undo-log.ts'
 import { shapesOf } from './views.ts'
 
-/** A locking query within a statement. */
-interface LockingQuery {
-  readonly clauses: SelectClauses
-  readonly tables: readonly LockedTable[]
-}
-
-export interface Plan {
+export interface Plan extends LockingQueries {
   /**
    * - `row`: it changes the one row with a given key, or has no effect.
    * - `locked-row`: it reads and locks such a row.
@@ -43,10 +35,6 @@ export interface Plan {
   /** Whether it may change anything, also a temporary table or through a routine. */
   readonly mayWrite: boolean
   readonly effects: Effects
-  /** Set if only its result tells which rows it has locked. */
-  readonly returning: LockingQuery | undefined
-  /** Its query with `SKIP LOCKED`. */
-  readonly skipping: LockingQuery | undefined
 }
 
 /** What a plan reads of the database. */
@@ -66,9 +54,10 @@ export async function planOf(
 ): Promise<Plan | undefined> {
   const { dialect } = catalog
   const statements = splitAt(tokensOf(sql, dialect, values), ';').filter((one) => one.length > 0)
+  const locksDerived = dialect === 'postgres' && statements.some(locksDerivedTable)
   const sources = statements
     .map((one) => sourcesOf(one))
-    .filter((all) => all.some(({ role }) => role !== 'read'))
+    .filter((all) => locksDerived || all.some(({ role }) => role !== 'read'))
     .flat()
   const [first] = sources
   if (first === undefined) return undefined
@@ -77,18 +66,27 @@ export async function planOf(
   const shapes = await shapesOf(sources, dialect, async (name) =>
     named.set(name, await catalog.shapeOf(name)).get(name),
   )
-  const tables = sources.filter(({ name }) => named.get(name)?.isEnabled)
+  const tables = sources.filter((one) => named.get(one.name)?.isEnabled && !one.isRenamed)
   const reached = [...named.values()].flatMap((one) => one ?? [])
-  const effects = await findEffects(codeOf(sql, sources, reached), dialect, catalog.routines)
+  const effects = await findEffects(collectCode(sql, shapes, reached), dialect, catalog.routines)
   const isAlone = statements.length === 1 && sources.length === 1 && shapes.size === 1
-  const only = isAlone && first.isOnly === true ? tables[0] : undefined
-  const { returned, ...queries } = lockingQueries(sql, tables, { dialect, shapes, only }, isByKeys)
+  const only = tables.find((one) => one.isOnly && (isAlone || (shapes.size === 1 && writes(one))))
+  const { returning, skipping, ...locked } = findLockingQueries(
+    sql,
+    tables,
+    { dialect, shapes, only },
+    isByKeys,
+  )
+  const locksReadRows =
+    locksDerived || sources.some((one) => one.role === 'locked' && shapes.get(one)?.definition)
   const joinedConditions = joinedConditionsOf([...shapes.keys()], shapes)
-  const analysis = { ...effects, dialect, shapes, joinedConditions, only, returned }
+  const analysis = { ...effects, ...locked, dialect, shapes, joinedConditions, only, locksReadRows }
   const { tolerated, ...dependencies } = dependenciesOf(analysis, isByKeys)
   const isDirect = /^(?:select|insert|replace|update|delete)$/.test(statements[0]?.[0]?.word ?? '')
   const general = statements.length > 1 ? 'script' : 'rows'
-  const kind = isAlone && isDirect ? kindOf(first, shapes, tolerated) : general
+  // AT cannot check the rows that a read locks through a view.
+  const isVisible = first.role !== 'locked' || tables.length > 0
+  const kind = isAlone && isDirect && isVisible ? kindOf(first, shapes, tolerated) : general
   // A sequence has gaps anyway, but a statement that numbers the rows which it finds would shift them all.
   const numbersRows = effects.usesSequence && kind === general && first.written?.isListed !== true
   const actsWithoutRow =
@@ -97,7 +95,8 @@ export async function planOf(
     reached.some(({ hasEffects }) => hasEffects)
   return {
     ...dependencies,
-    ...queries,
+    returning,
+    skipping,
     kind: actsWithoutRow || effects.usesSequence ? general : kind,
     insertedRows: isAlone && first.role === 'inserted' ? first.written?.rows.length : undefined,
     changes: [...shapes].flatMap(([source, { name }]) => (writes(source) ? name : [])),
@@ -106,48 +105,37 @@ export async function planOf(
   }
 }
 
-function codeOf(statement: string, sources: readonly Source[], reached: readonly Shape[]): Code {
-  const inserts = sources.some(({ role }) => role === 'inserted')
+/** PostgreSQL's locking clause also covers a subquery in FROM. */
+function locksDerivedTable(tokens: Tokens): boolean {
+  const [, [table] = []] = splitAt(tokens, 'from')
+  return table !== undefined && isSubquery(table) && tokens.some(({ word }) => word === 'for')
+}
+
+/** The default in `set place = default` counts as a part of the statement. */
+function collectCode(sql: string, shapes: Shapes, reached: readonly Shape[]): Code {
+  const defaultsFor = (role: Source['role']): readonly string[] =>
+    [...shapes].flatMap(([source, { columns }]) =>
+      source.role === role
+        ? columns.flatMap(({ name, fallback }) =>
+            fallback && takesDefault(source, name) ? fallback : [],
+          )
+        : [],
+    )
   return {
-    statement,
-    expressions: reached.flatMap(({ definition, defaults = [] }) => [
-      definition ?? '',
-      ...(inserts ? defaults : []),
-    ]),
-    triggers: sources.some(writes) ? reached.flatMap(({ triggers = [] }) => triggers) : [],
+    statement: [sql, ...defaultsFor('changed')].join('\n;'),
+    expressions: [
+      ...reached.flatMap(({ definition }) => definition ?? []),
+      ...defaultsFor('inserted'),
+    ],
+    triggers: [...shapes.keys()].some(writes)
+      ? reached.flatMap(({ triggers = [] }) => triggers)
+      : [],
   }
 }
 
-/** `tables` are the sources that name a table of AT, and no view. */
-function lockingQueries(
-  sql: string,
-  tables: readonly Source[],
-  { dialect, shapes, only }: Pick<Analysis, 'dialect' | 'shapes' | 'only'>,
-  isByKeys: boolean,
-): Pick<Plan, 'returning' | 'skipping'> & Pick<Analysis, 'returned'> {
-  const locked = tables.filter(
-    (one) => one.role === 'locked' && shapes.get(one)?.columns.some(({ isKey }) => isKey),
-  )
-  const queryOf = (
-    sources: readonly Source[],
-    find: typeof findSelectClauses,
-  ): LockingQuery | undefined => {
-    const clauses = sources.length === 0 ? undefined : find(maskSql(sql, dialect))
-    if (clauses?.returnsRows !== true) return undefined
-    const found = [...shapes].filter(([source]) => sources.includes(source))
-    return { clauses, tables: found.map(([{ alias }, shape]) => ({ alias, shape })) }
-  }
-  const needsKeys = (one: Source): boolean =>
-    one.skipsLocked === true ||
-    (keyFiltersOf(one, shapes) === undefined && (isByKeys || (one === only && isLimited(one))))
-  const outermost = locked.filter((one) => one.within.length === 0 && needsKeys(one))
-  const returning = queryOf(outermost, findSelectClauses)
-  const skipping = locked.filter(({ skipsLocked }) => skipsLocked)
-  return {
-    returned: returning === undefined ? [] : outermost,
-    returning,
-    skipping: queryOf(skipping, findSkippingClauses),
-  }
+function takesDefault({ role, written }: Source, column: string): boolean {
+  const at = written?.columns?.findIndex((one) => isAlike(one, column)) ?? -1
+  return role === 'inserted' || written?.rows[0]?.[at]?.[0]?.word === 'default'
 }
 
 /** `tolerated` counts the unique values whose duplicates do not make the statement fail. */

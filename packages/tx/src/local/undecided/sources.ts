@@ -22,6 +22,8 @@ export interface Source {
   readonly clauses: Clauses
   /** Whether its query has nothing else in its FROM clause, so that the filters are the whole WHERE. */
   readonly isOnly?: boolean
+  /** Whether a further alias hides its own, or the names of its columns. */
+  readonly isRenamed?: boolean
 }
 
 /** The values that a statement gives to columns. */
@@ -115,7 +117,7 @@ function queriedIn(kind: string, clauses: Clauses, context: Context): readonly S
     (clauses.has('for') || clauses.has('lock')) &&
     (named?.some(({ parts }) => isAlike(parts.at(-1), alias)) ?? true)
   const own: Source[] = []
-  for (const { name, alias, join, on } of tables) {
+  for (const { name, alias, join, on, isRenamed = false } of tables) {
     if (name.length === 0) continue
     // The WHERE of an outer join also sees the nulls that stand for a missing row.
     const filters = join === 'left' ? on : common
@@ -124,6 +126,7 @@ function queriedIn(kind: string, clauses: Clauses, context: Context): readonly S
       name,
       alias,
       clauses,
+      isRenamed,
       isOnly: joined.length === 1 && !isUnfiltered,
       role: /^(?:update|delete|merge)$/.test(kind) ? 'changed' : reading,
       filters: isUnfiltered ? [] : filters,
@@ -143,7 +146,7 @@ function queriedIn(kind: string, clauses: Clauses, context: Context): readonly S
 }
 
 /** An item of a FROM clause. A subquery or function has no name. */
-interface Joined extends Pick<Source, 'name' | 'alias'> {
+interface Joined extends Pick<Source, 'name' | 'alias' | 'isRenamed'> {
   readonly join: 'inner' | 'left' | 'other'
   readonly on: readonly Tokens[]
   /** Its tokens, if it reads no table. */
@@ -159,16 +162,30 @@ function joinedIn(from: Tokens): readonly Joined[] {
     next = has(nextWords, 'left') ? 'left' : 'inner'
     if (has(nextWords, 'right') || has(nextWords, 'full')) next = 'other'
     const [head = [], on = [], ...nested] = splitAt(item.slice(0, end), 'on')
-    const [table, after] = withoutModifiers(head).filter(({ word }) => word !== 'as')
+    const [table, after, columns] = withoutModifiers(head).filter(({ word }) => word !== 'as')
     if (table === undefined) return []
+    const hasAlias = after?.type === 'name' && !noAlias.test(after.word)
     if (table.type === 'group' && !isSubquery(table) && !has(table.children, 'values'))
-      return joinedIn(table.children).map((one) => ({ ...one, join: 'other' }))
+      return joinedIn(table.children).map((one) => ({
+        ...one,
+        join: 'other',
+        ...(hasAlias && { isRenamed: true }),
+      }))
     const name = table.type === 'name' && after?.type !== 'group' ? table.parts : []
-    const [alias = ''] =
-      after?.type === 'name' && !noAlias.test(after.word) ? after.parts : name.slice(-1)
+    const [alias = ''] = hasAlias ? after.parts : name.slice(-1)
+    const isRenamed = hasAlias && columns?.type === 'group'
     const isList = name.length === 0 && !has(head, 'using') && !readsTable(head)
     const list = isList ? head : undefined
-    return [{ name, alias, list, join: nested.length > 0 ? 'other' : join, on: conjunctsOf(on) }]
+    return [
+      {
+        name,
+        alias,
+        isRenamed,
+        list,
+        join: nested.length > 0 ? 'other' : join,
+        on: conjunctsOf(on),
+      },
+    ]
   })
 }
 

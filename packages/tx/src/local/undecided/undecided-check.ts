@@ -72,8 +72,7 @@ export class UndecidedCheck {
     for (const name of findVariables(statement.sql, transaction.log.driver.dialect))
       this.#variables.add(name)
     // An update by its key runs again only if it has found no row, and so has run no trigger.
-    const attempts =
-      earlier ?? new Attempts({ variables: plan?.kind === 'row' ? [] : this.#variables })
+    const attempts = earlier ?? new Attempts(plan?.kind === 'row' ? [] : this.#variables)
     if (plan === undefined) {
       if (reader.at !== undefined) await this.#beginUnplanned(statement, attempts)
       return await send()
@@ -94,13 +93,14 @@ export class UndecidedCheck {
     return await cachedPlanOf(log, statement, this.#reader.globalLockCheck === 'keys')
   }
 
-  /** AT repeats even a `SELECT`, if a routine in it meets a global lock. Only then is the catalog read. */
+  /** AT repeats even a `SELECT`, if a routine in it meets a global lock. Only MySQL has variables to save first. */
   async #beginUnplanned({ sql }: SentStatement, attempts: Attempts): Promise<void> {
     const { log, query } = this.#transaction
     const { dialect, routines } = cachedCatalog(log)
-    const effects = attempts.hasSent(sql)
-      ? await findEffects({ statement: sql }, dialect, routines)
-      : visibleEffects(sql, dialect)
+    const effects =
+      dialect === 'mysql' || attempts.hasSent(sql)
+        ? await findEffects({ statement: sql }, dialect, routines)
+        : visibleEffects(sql, dialect)
     await attempts.begin(sql, effects, query)
   }
 }

@@ -16,6 +16,8 @@ export interface ShapeColumn {
   readonly isFresh: boolean
   /** Whether a condition may use the number of its value, although an image has the name. */
   readonly isEnum?: boolean
+  /** The expression of its default. */
+  readonly fallback?: string | null
   /** The type to which it rounds a new value, as a `DATE` does with a time of day. */
   readonly roundsTo?: string | null
 }
@@ -33,8 +35,6 @@ export interface Shape {
   readonly hasEffects?: boolean
   /** The bodies of the application's triggers. */
   readonly triggers?: readonly string[]
-  /** The expressions of those defaults that may call a routine. */
-  readonly defaults?: readonly string[]
   /** The query of a view. */
   readonly definition?: string | null
 }
@@ -133,8 +133,11 @@ export interface UndoLog<Table extends Shape = Shape> {
   rowKey(table: LockedTable<Table>): string
   /** A condition that an image has one of these values of `rowKey`. */
   hasKeyAmong(table: LockedTable<Table>, keys: readonly string[]): string
-  /** A condition for the application's statement that leaves out the rows under others' global locks. */
-  isUnlocked(table: LockedTable<Table>, hasMetLock: boolean): Promise<string>
+  /**
+   * A condition for the application's statement that leaves out the rows under others' global locks. `met` has the
+   * keys of such rows that earlier attempts have returned.
+   */
+  isUnlocked(table: LockedTable<Table>, met: readonly string[]): Promise<string>
 }
 
 /** Reads a row with the columns `trace`, `branch` and `row_key`. The application's client may return buffers. */
