@@ -1,4 +1,16 @@
 import type { ExpectedFailure } from './verdict.ts'
 
 /** The tests of the last release that must fail today. README.md says which reasons are acceptable. */
-export const expectedFailures: readonly ExpectedFailure[] = []
+export const expectedFailures: readonly ExpectedFailure[] = [
+  {
+    file: 'packages/drivers/test/sql/parameters.test.ts',
+    tests: ['a count is never cast, and a string never enters the SQL'],
+    reason: 'It expects `order by 0`, which the server refuses. Such a number stays a parameter.',
+  },
+  {
+    file: 'packages/drivers/test/sql/parameters.test.ts',
+    tests: ['a lookup of NaN runs, with one warning'],
+    reason:
+      'It expects that NaN reaches the client, where it could match rows. It is sent as null.',
+  },
+]
