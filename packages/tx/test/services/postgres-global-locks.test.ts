@@ -1,8 +1,10 @@
 /** PostgreSQL's own forms of locking reads and writes, beside an undecided change of job 1 and queue 1. */
+import { once } from 'node:events'
 import { hasServer } from '@lockstep/servers'
-import type { Pool } from 'pg'
+import { type Pool, Query } from 'pg'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { choices, trials } from '../at/living-database.ts'
+import { PostgresResource } from '../../src/index.ts'
+import { choices, trials, undecided } from '../at/living-database.ts'
 import { livingPostgres } from './living-servers.ts'
 import { sharedServer } from './shared-servers.ts'
 
@@ -36,6 +38,15 @@ describe.skipIf(!hasServer('postgres'))('in PostgreSQL', () => {
       "with taken as (update job set state = 'run' where id = 1 and state = 'new' returning id) select count(*) from taken",
     ])('%s waits', async (sql) => {
       expect(await attempt('at', choice, sql)).toBe('row-locked')
+    })
+
+    test('a cursor cannot be made to skip, and so waits', async () => {
+      const reading = undecided(new PostgresResource(pool, { globalLockCheck: choice }), (db) =>
+        once(db.query(new Query(`select id from job ${skip}`)), 'end').then(() =>
+          expect.unreachable(),
+        ),
+      )
+      await expect(reading).rejects.toMatchObject({ code: 'LS001' })
     })
 
     test.each(['at', 'xa'])('in %s, a claim skips locked jobs and locked queues', async (mode) => {

@@ -42,12 +42,16 @@ export function postgresCheck(driver: SqlDriver, own: LogRunner, reader: Reader)
   )
   return async (given, send, attempts) => {
     const config = Object(given[0]) as { readonly values?: unknown }
-    const statement = { sql: sqlOf(given), values: given[1] ?? config.values }
+    const statement = {
+      sql: sqlOf(given),
+      values: given[1] ?? config.values,
+      isCursor: 'submit' in config,
+    }
     try {
       return await check.run(
         statement,
         (text) => send(text === undefined ? given : withText(given, text)),
-        { attempts, isCursor: 'submit' in config },
+        attempts,
       )
     } catch (error) {
       if (!isRowLocked(error)) throw error

@@ -65,8 +65,8 @@ export async function cachedPlanOf(
   isByKeys: boolean,
 ): Promise<Plan | undefined> {
   const { plans } = knownOf(log)
-  const { sql } = statement
-  const key = `${isByKeys} ${sql}`
+  const { sql, isCursor = false } = statement
+  const key = `${isByKeys} ${isCursor} ${sql}`
   if (plans.has(key)) return plans.get(key)
   const plan = await planOf(statement, cachedCatalog(log), isByKeys)
   if (plans.size < plansMax && sql.length <= cachedLengthMax && !sql.includes('??'))

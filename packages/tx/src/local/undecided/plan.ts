@@ -48,7 +48,7 @@ const writes = ({ role }: Source): boolean => role === 'inserted' || role === 'c
 
 /** `undefined` for a statement that neither writes nor locks. */
 export async function planOf(
-  { sql, values }: SentStatement,
+  { sql, values, isCursor = false }: SentStatement,
   catalog: PlanCatalog,
   isByKeys: boolean,
 ): Promise<Plan | undefined> {
@@ -73,7 +73,7 @@ export async function planOf(
   const only = tables.find((one) => one.isOnly && (isAlone || (shapes.size === 1 && writes(one))))
   const { returning, skipping, ...locked } = findLockingQueries(
     sql,
-    tables,
+    isCursor ? [] : tables,
     { dialect, shapes, only },
     isByKeys,
   )

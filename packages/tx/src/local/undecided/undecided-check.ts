@@ -32,12 +32,6 @@ export function mayWriteOrLock(sql: string, dialect: SqlDialect): boolean {
   return isScript || /^(?:select|with|set|insert|replace|update|delete|merge)$/i.test(word)
 }
 
-interface RunOptions {
-  /** The earlier attempts of a statement that AT repeats. */
-  readonly attempts?: Attempts | undefined
-  readonly isCursor?: boolean
-}
-
 /** The check of one local transaction. */
 export class UndecidedCheck {
   readonly #transaction: CheckedTransaction
@@ -58,14 +52,14 @@ export class UndecidedCheck {
   }
 
   /**
-   * Runs a statement by `send`, perhaps several times.
+   * Runs a statement by `send`, perhaps several times. `earlier` are the attempts of one that AT repeats.
    *
    * @throws {TxError} `row-locked`. The statement may have run, so its transaction must not commit.
    */
   async run<Result>(
     statement: SentStatement,
     send: Send<Result>,
-    { attempts: earlier = this.#reader.attempts, isCursor = false }: RunOptions = {},
+    earlier: Attempts | undefined = this.#reader.attempts,
   ): Promise<Result> {
     const [transaction, reader, changedRows] = [this.#transaction, this.#reader, this.#changedRows]
     const plan = await this.#planOf(statement)
@@ -80,7 +74,7 @@ export class UndecidedCheck {
     attempts.admit(statement.sql, plan.effects)
     const context = { transaction, reader, changedRows, statement, plan, attempts, send }
     const checked = new CheckedStatement(context)
-    const result = await (isCursor ? checked.runCursor() : checked.run())
+    const result = await (statement.isCursor ? checked.runCursor() : checked.run())
     for (const name of plan.changes)
       changedRows.set(name, (changedRows.get(name) ?? 0) + transaction.countRows(result))
     return result

@@ -72,6 +72,8 @@ export interface SentStatement {
   readonly values: unknown
   /** Whether `mysql2` binds its values on the server. */
   readonly isPrepared?: boolean
+  /** A cursor of `pg` sends its own text, and keeps its rows to itself. */
+  readonly isCursor?: boolean
 }
 
 /** Where other branches have changes that are undecided, or were undone recently. */
