@@ -106,6 +106,11 @@ export class Calibration {
   /** If a pass differs from the first, the replicas restart before each run from now on. */
   #checkState(pass: readonly SerialRun[]): void {
     const harness = this.#harness
+    const areSwapped = this.#first.map(({ steps }, index) =>
+      harness.profile.parallelPairs.learn(steps, pass[index]?.steps ?? steps),
+    )
+    // The timing of threads may have caused every other difference, and the oracle has taken those for noise.
+    if (areSwapped.includes(true)) return harness.profile.revise()
     const changes = this.#first.flatMap(
       (first, index) => this.#compare(first, pass[index] ?? first) ?? [],
     )

@@ -1,5 +1,6 @@
 import type { Statement } from '../statement.ts'
 import { Endings } from './endings.ts'
+import { ParallelPairs } from './parallel-pairs.ts'
 import { ThinkTimes } from './think-times.ts'
 
 /** A statement that a timer sends: a poller's also while the service is idle, and a watchdog's only during a request. */
@@ -19,6 +20,7 @@ export interface BackgroundStatement {
 export class Profile {
   readonly thinkTimes: ThinkTimes = new ThinkTimes()
   readonly endings: Endings = new Endings()
+  readonly parallelPairs: ParallelPairs = new ParallelPairs()
   readonly background: Map<string, BackgroundStatement> = new Map()
   /** The steps that two runs of some order sent equally often. */
   readonly regular: Set<string> = new Set()

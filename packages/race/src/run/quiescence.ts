@@ -103,6 +103,7 @@ export class Quiescence {
     const idle = gate.actors.filter(({ open }) => open.length === 0)
     const thinkingMs = Math.max(0, ...idle.map((actor) => this.#thinkingMs(actor, gate)))
     if (thinkingMs > 0) return thinkingMs
+    if (gate.actors.some((actor) => this.#awaitsParallel(actor))) return quietMs.seen
     if (this.#awaitsPoll(gate)) return quietMs.seen
     const mayWake = idle.some(({ response }) => response === undefined)
     if (mayWake || profile.hasWorkers) {
@@ -123,6 +124,15 @@ export class Quiescence {
       return gate.activeAt + (mayWake ? quietMs.unseen : quietMs.seen) - now
     // A thread that spins in the process never rests.
     return isComputing && now - gate.activeAt < this.#run.context.settings.settleMs ? 1 : 0
+  }
+
+  /** Whether another thread of an actor is known to send a statement beside the one that is held. */
+  #awaitsParallel(actor: Actor): boolean {
+    const { parallelPairs, background } = this.#run.context.profile
+    return (
+      performance.now() - actor.activeAt < firstSilenceMs &&
+      parallelPairs.missingOf(actor).some((shape) => !background.has(shape))
+    )
   }
 
   #thinkingMs(actor: Actor, gate: Gate): number {

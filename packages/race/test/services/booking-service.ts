@@ -142,6 +142,21 @@ const routes = {
     setTimeout(() => void query('update room set free = free + 1'), 200)
     return false
   },
+  // The commit and the other thread's read take turns at arriving first.
+  async 'reads-beside-commit'(guest) {
+    const isReadFirst = ++requestCount % 2 === 0
+    const connection = await pool.getConnection()
+    await connection.beginTransaction()
+    await connection.query('insert into jobs (guest) values (?)', guest)
+    void sleep(isReadFirst ? 0 : 80).then(async () => {
+      const jobs = await query('select id from jobs where guest = ?', guest)
+      if (jobs.length > 0) await insert(guest)
+    })
+    await sleep(isReadFirst ? 80 : 0)
+    await connection.commit()
+    connection.release()
+    return true
+  },
   async 'calls-out'(guest) {
     await (await fetch(process.env.PAYMENT_URL)).text()
     return atomic(guest)

@@ -117,6 +117,14 @@ describe.skipIf(!hasServer('mariadb') || !hasServer('redis'))('on MariaDB or MyS
     expect(await book(route, file)).toMatchObject(expected)
   })
 
+  test.each([
+    ['invariant', 'select (select count(*) from jobs) = (select count(*) from bookings)'],
+    ['not-serial', undefined],
+  ])('a read that arrives before or after its commit is found as %s', async (type, invariant) => {
+    const result = await book('reads-beside-commit', { invariant })
+    expect(result).toMatchObject({ ...violated, doubts: [], finding: { type, replaysFailed: 2 } })
+  })
+
   test('a call past the proxies makes it undecided, unless the file names the port', async () => {
     const payment = createServer((_, response) => response.end()).listen(0, '127.0.0.1')
     onTestFinished(() => void payment.close())
