@@ -44,6 +44,8 @@ export class Actor {
   readonly #open = new Map<Command, number>()
   readonly #occurrences = new Map<string, number>()
   #lastSent = ''
+  /** If its last statement ended a transaction: the shape that another connection ran just before. */
+  #besideEnd = ''
   #doneCount = 0
 
   constructor(role: Actor['role'], index: number, replica: Replica, entry: string) {
@@ -84,13 +86,17 @@ export class Actor {
     return this.owesResponse && this.broken !== undefined && this.broken === this.last
   }
 
-  /** Where it is in its code, as far as its last reply and its response tell. */
+  /**
+   * Where it is in its code, as far as its last reply and its response tell. After a commit, another thread may have run
+   * already or be yet to, and silence in the first case says nothing about the second.
+   */
   get point(): string {
     const shape = this.last?.statement.shape ?? ''
     const occurrence = Math.min(this.#occurrences.get(shape) ?? 0, 3)
     const outline = outlineOf(this.last?.reply)
     return [
       this.#entry,
+      this.#besideEnd,
       shape,
       occurrence,
       outline,
@@ -108,6 +114,7 @@ export class Actor {
     this.response = undefined
     this.last = undefined
     this.#lastSent = ''
+    this.#besideEnd = ''
     this.#occurrences.clear()
     this.cycles.invalidate()
     this.touch()
@@ -146,7 +153,9 @@ export class Actor {
 
   complete(command: Command): void {
     const { shape } = command.statement
+    const { last } = this
     this.#open.delete(command)
+    this.#besideEnd = last !== undefined && endsBeside(command, last) ? last.statement.shape : ''
     this.last = command
     this.touch()
     if (isScriptMissing(command)) return
@@ -172,6 +181,12 @@ export function isScriptMissing({ reply }: Command): boolean {
 
 export function isUnawaited({ statement }: Command): boolean {
   return statement.store === 'rabbitmq'
+}
+
+/** Whether a command ends a transaction, and the other one ran outside it on the same server. */
+function endsBeside({ statement, connection }: Command, other: Command): boolean {
+  const isEnd = statement.kind === 'commit' || statement.kind === 'rollback'
+  return isEnd && statement.store === other.statement.store && connection !== other.connection
 }
 
 function compareShapes({ statement: a }: Command, { statement: b }: Command): number {
