@@ -6,12 +6,12 @@ import { ids } from './formats/ids.ts'
 import { clusterSettings, liveHistories, savedRuns } from './formats/live.ts'
 import { patterns } from './formats/patterns.ts'
 import { progress } from './formats/progress.ts'
-import { raceFailures, raceFiles } from './formats/race.ts'
+import { raceFailures, raceFiles, raceQueues } from './formats/race.ts'
 import { raftDisks, raftLarge, raftQuota } from './formats/raft.ts'
 import { experiments, presets, scenarios } from './formats/scenarios.ts'
 import { decisions, sagas } from './formats/transactions.ts'
 import { treeLog, treeSnapshot } from './formats/tree.ts'
-import { outboxTables, sagaStates, sagaTables } from './formats/tx-tables.ts'
+import { outboxTables, sagaStates, sagaTables, undoLog } from './formats/tx-tables.ts'
 
 /** Everything that Lockstep stores. */
 export const formats: readonly Format[] = [
@@ -30,6 +30,7 @@ export const formats: readonly Format[] = [
   sagaTables,
   sagaStates,
   outboxTables,
+  undoLog,
   fence,
   ids,
   scenarios,
@@ -40,6 +41,7 @@ export const formats: readonly Format[] = [
   savedRuns,
   raceFiles,
   raceFailures,
+  raceQueues,
   progress,
   patterns,
 ]

@@ -116,3 +116,35 @@ export const raceFailures: Format = {
     return file.readFailure(join(directory, 'race.failure.json'), requests)
   },
 }
+
+/** A race file with a broker, a build and tolerated failures, and a failure file with a redelivery. */
+export const raceQueues: Format = {
+  name: 'race-queues',
+  needs: 'packages/race/src/queues',
+  async write(version, directory) {
+    const settings: RaceFile = {
+      build: 'mvn -q package',
+      buildTimeoutMs: 90_000,
+      start: 'java -jar shop.jar',
+      env: { BROKER: '{{rabbitmq.url}}' },
+      rabbitmq: 'amqp://guest:guest@127.0.0.1:5672',
+      requests,
+      tolerate: ['deadlock', 'duplicate-key', 503],
+      faults: ['redeliver'],
+    }
+    await writeFile(join(directory, 'race.json'), JSON.stringify(settings))
+    const file = await version.load<FailureFile>(join(version.root, failureSource))
+    const shape = 'insert into 订单 values (?)'
+    const after = { actor: 2, shape, occurrence: 1 }
+    const text = file.failureText(requests, [{ after, actor: 2, shape, fault: 'redeliver' }])
+    await writeFile(join(directory, 'race.failure.json'), text)
+  },
+  async read(version, directory) {
+    const reader = await version.load<SettingsReader>(join(version.root, settingsSource))
+    const settings = await reader.settingsOf(join(directory, 'race.json'))
+    return {
+      settings: { ...settings, directory: relative(directory, settings.directory) },
+      plan: await raceFailures.read(version, directory),
+    }
+  },
+}

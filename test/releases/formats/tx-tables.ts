@@ -139,3 +139,30 @@ export const outboxTables: Format = {
     return { letters, published }
   },
 }
+
+/** AT's triggers and undo log in SQLite, with an undecided branch of which plain SQL has changed another column. */
+export const undoLog: Format = {
+  name: 'undo-log',
+  needs: 'packages/tx/src/at/merged-row.ts',
+  async write(version, directory) {
+    const { sqliteAtResource } = await version.load<Tx>('@lockstep/tx')
+    using database = new DatabaseSync(join(directory, 'shop.db'))
+    database.exec(`create table stock (id integer primary key, amount integer, title text);
+      insert into stock values (1, 10, '茶'), (2, 5, null)`)
+    const resource = sqliteAtResource(database)
+    await resource.enable()
+    const { session } = await resource.begin({ id: 'sale/db', timeoutMs: 30_000 })
+    await session.query('update stock set amount = amount - 1 where id = 1')
+    await session.query('delete from stock where id = 2')
+    await session.query("insert into stock values (3, 1, 'new')")
+    database.exec("update stock set title = '绿茶' where id = 1")
+  },
+  async read(version, directory) {
+    const { sqliteAtResource } = await version.load<Tx>('@lockstep/tx')
+    using database = new DatabaseSync(join(directory, 'shop.db'))
+    const resource = sqliteAtResource(database)
+    const open = await resource.prepared('')
+    const end = await resource.finish({ id: 'sale/db', evidence: '' }, 'rollback')
+    return { open, end, rows: database.prepare('select * from stock order by id').all() }
+  },
+}
