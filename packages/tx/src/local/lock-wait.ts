@@ -21,6 +21,15 @@ export interface GlobalLockOptions {
 export interface AtOptions extends GlobalLockOptions {
   /** How long a statement waits for a row that another transaction has changed. Default: 1 s. */
   readonly lockWaitMs?: Milliseconds
+  /**
+   * What a rollback compares, to find the changes of a writer without global locks.
+   *
+   * - `columns` (default): the columns that the branch has changed, so that a change of another one stays. It cannot
+   *   see a writer that has read such a column, or has set it to the value that the branch had set.
+   * - `rows`: whole rows, so that any change is a dirty write. It cannot see a writer that has left the whole row
+   *   as the branch had.
+   */
+  readonly dirtyWriteCheck?: 'columns' | 'rows' | undefined
   readonly clock?: Clock
 }
 
@@ -43,7 +52,12 @@ export function parseGlobalLockCheck(
 
 /** @throws {TxError} `invalid-option`. */
 export function checkAtOptions(options: AtOptions): void {
-  checkTxOptions(options, { lockWaitMs: anyDuration, clock: clockRule, globalLockCheck })
+  checkTxOptions(options, {
+    lockWaitMs: anyDuration,
+    dirtyWriteCheck: option.oneOf('columns', 'rows'),
+    clock: clockRule,
+    globalLockCheck,
+  })
 }
 
 /** A retryable statement. */

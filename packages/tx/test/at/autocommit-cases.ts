@@ -1,3 +1,4 @@
+import { warnings } from '@lockstep/testing/warnings'
 import fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
 import type { AutocommitResource } from '../../src/at/autocommit/autocommit-resource.ts'
@@ -142,10 +143,11 @@ function rollbacks(database: AtDatabase): void {
   )
 
   test('a row that somebody has set back already is not a dirty write', async () => {
-    const at = resource(0)
+    const [at, heard] = [resource(0), warnings()]
     const id = await promised(at, spend)
     await rows('update wallet set money = 100 where id = 2')
     expect([await undo(at, id), await moneyIn(database)]).toEqual(['rolled-back', [100, 100]])
+    expect(heard).toEqual([expect.stringContaining('its old values')])
   })
 
   test.each([0, 1])(

@@ -1,5 +1,10 @@
 import type { SqlDriver } from '@lockstep/drivers'
-import { type GlobalLockOptions, type Resource, transactionsOf } from '../../src/index.ts'
+import {
+  type AtOptions,
+  type GlobalLockOptions,
+  type Resource,
+  transactionsOf,
+} from '../../src/index.ts'
 
 export interface Session {
   query(sql: string, values?: unknown[]): Promise<unknown>
@@ -13,7 +18,7 @@ export interface LivingDatabase {
   readonly driver: () => SqlDriver
   readonly at: (
     lockWaitMs: number,
-    options?: GlobalLockOptions,
+    options?: AtOptions,
   ) => Resource<Session> & { resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> }
   readonly xa?: (options?: GlobalLockOptions) => Resource<Session>
   readonly enable: (tables: readonly string[]) => Promise<unknown>

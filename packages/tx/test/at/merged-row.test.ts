@@ -1,18 +1,25 @@
 import { expect, test } from 'vitest'
 import { mergedRow } from '../../src/at/merged-row.ts'
 
-const roles = ['plain', 'plain', 'automatic', 'conditional', 'linked', 'linked'] as const
+const roles = ['plain', 'plain', 'automatic', 'conditional', 'counter', 'unmergeable'] as const
 
-// Each digit is the value of one column. The row began as 000000.
+// Each character is the value of one column. The row began as 000000.
 test.each([
   ['another column stays', '100000', '120000', '020000'],
   ['the same column is a dirty write', '100000', '200000', undefined],
-  ['a change may have been set back', '100000', '020000', '020000'],
+  [
+    'so is its old value, which may have been computed from the new one',
+    '100000',
+    '020000',
+    undefined,
+  ],
   ['a change that was set back in part is a dirty write', '110000', '010000', undefined],
   ["the other writer's times stay", '101100', '122200', '022200'],
   ['of equal times, only the conditional one is restored', '101100', '121100', '021000'],
-  ['linked columns count as one', '000010', '000012', undefined],
-  ['linked columns that the update has not changed stay', '100000', '100022', '000022'],
+  ["a counter keeps only the other writer's updates", '100020', '120050', '020030'],
+  ['a counter that is not a number is a dirty write', '100020', '1200x0', undefined],
+  ['a change that a trigger has read is not merged', '000001', '020001', undefined],
+  ["the other writer's change of such a column stays", '100000', '100002', '000002'],
   ['an image that is cut off is refused', '100000', '1', undefined],
 ])('%s', (_, after, now, merged) => {
   const versions = { before: roles.map(() => '0'), after: after.split(''), now: now.split('') }

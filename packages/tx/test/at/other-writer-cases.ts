@@ -256,10 +256,11 @@ function postgresTriggersHold(database: LivingDatabase): void {
   const byArgument = 'new := json_populate_record(new, json_build_object(tg_argv[0], now()))'
   test.each([
     ['/* ; new.n := 1 */ new."update_time" := clock_timestamp()', '', {}],
-    ['if new.n = 0 or new.名 = new.名 then new.update_time := current_timestamp; end if', '', {}],
+    ['if new.名 = new.名 then new.update_time := current_timestamp; end if', '', {}],
+    ['if new.n < 100 then new.update_time := current_timestamp; end if', '', undefined],
     ['select now() into new.update_time', '', {}],
-    [byArgument, 'update_time', {}],
-    ['new.reserved := old.reserved + 1', '', { reserved: 2 }],
+    [byArgument, 'update_time', undefined],
+    ['new.reserved := old.reserved + 1', '', { reserved: 1 }],
     [
       'if new.n <> old.n then new.update_time := now(); end if',
       '',

@@ -4,6 +4,8 @@ import type { Pool as MysqlPool } from 'mysql2/promise'
 import type { Pool } from 'pg'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { mysqlAtResource } from '../../src/index.ts'
+import { dirtyReportsHold } from '../at/dirty-report-cases.ts'
+import { neverRanHolds } from '../at/never-ran-cases.ts'
 import { otherWritersHold } from '../at/other-writer-cases.ts'
 import { swapsHold } from '../at/swap-cases.ts'
 import { counted } from './bank.ts'
@@ -18,6 +20,8 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
     await pool.query('alter database undone character set utf8mb4')
   })
   const database = livingMysql(() => pool)
+  neverRanHolds(database, 150)
+  dirtyReportsHold(database)
   otherWritersHold(database)
   swapsHold(database)
 
@@ -54,6 +58,8 @@ describe.skipIf(!hasServer('postgres'))('in PostgreSQL', () => {
   let pool: Pool
   beforeAll(async () => void (pool = await create('undone')))
   const database = livingPostgres(() => pool)
+  neverRanHolds(database, 150)
+  dirtyReportsHold(database)
   otherWritersHold(database)
   swapsHold(database)
 })

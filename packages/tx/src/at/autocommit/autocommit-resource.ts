@@ -16,7 +16,9 @@ import { createIfPermitted, createIn, type SqlDatabase, type Statement } from '.
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, checkAtOptions } from '../../local/lock-wait.ts'
 import { forgetPlans } from '../../local/undecided/plan-cache.ts'
+import type { Resolution } from '../dirty-rows.ts'
 import { drain } from '../drain.ts'
+import { undoOrReport } from '../rollback.ts'
 import { SweepTimer } from '../sweep-timer.ts'
 import { withRemedy } from '../undo.ts'
 import { AutocommitStatements } from './autocommit-statements.ts'
@@ -26,6 +28,7 @@ import { hasLayouts, storeLayout } from './layouts.ts'
 import { undoRecords } from './literal-undo.ts'
 import { dropFormerTriggers } from './renamed-tables.ts'
 import { RowQueues } from './row-queues.ts'
+import { storedReportOf } from './stored-report.ts'
 import { dropTriggers, installTriggers, isRecorded } from './triggers.ts'
 import { undoRecordsOf } from './undo-records.ts'
 import { notEnabledHandlers } from './unlisted-tables.ts'
@@ -181,7 +184,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
   }
 
   /**
-   * Completes a rollback that found a dirty write. `keep` leaves the dirty rows as they are now, and
+   * Completes a rollback that found a dirty write, which nothing else does. `keep` leaves the dirty rows as they are now, and
    * `restore` overwrites them whole. All other rows of the branch are restored.
    */
   async resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> {
@@ -199,23 +202,46 @@ export class AutocommitResource<Session> implements Resource<Session> {
     return end
   }
 
-  async #undo(branch: string, dirtyRows?: 'keep' | 'restore'): Promise<BranchEnd> {
-    const engine = this.#engine
-    const { forUpdate } = this.#database.dialect
-    const end = await this.#withFixedSettings(async (run): Promise<BranchEnd> => {
-      const marker = await this.#markers.fence(run, branch)
-      if (marker !== 'open') return marker
-      const records = await undoRecordsOf(engine, run, branch, dirtyRows)
-      await undoRecords({ engine, forUpdate, run: await engine.beginUndo(run) }, records, dirtyRows)
-      await engine.leaveTraces?.(run, branch)
-      await freeLocks(run, branch)
-      await this.#markers.end(run, branch, 'rolled-back')
-      return 'rolled-back'
-    }, longWorkMs).catch((error: unknown) => {
+  async #undo(branch: string, resolution?: Resolution): Promise<BranchEnd> {
+    try {
+      const end = await this.#withFixedSettings(
+        (run) => this.#undoIn(run, branch, resolution),
+        longWorkMs,
+      )
+      if (end instanceof TxError) throw end
+      this.#queues.ended(branch)
+      return end
+    } catch (error) {
       throw withRemedy(error, branch)
-    })
-    this.#queues.ended(branch)
-    return end
+    }
+  }
+
+  /** Returns the error of a new dirty write, so that its report commits. */
+  async #undoIn(
+    run: Statement,
+    branch: string,
+    resolution: Resolution | undefined,
+  ): Promise<BranchEnd | TxError> {
+    const engine = this.#engine
+    const marker = await this.#markers.fence(run, branch)
+    if (marker !== 'open') return marker
+    const options = {
+      engine,
+      records: await undoRecordsOf(engine, run, branch, resolution),
+      run: await engine.beginUndo(run),
+      forUpdate: this.#database.dialect.forUpdate,
+      mayMerge: this.#options.dirtyWriteCheck !== 'rows',
+    }
+    const report = storedReportOf(run, branch, options.records)
+    const dirtyWrite = await undoOrReport(
+      { run, report, undo: (dirty) => undoRecords({ ...options, dirty }) },
+      resolution,
+    )
+    if (dirtyWrite !== undefined) return dirtyWrite
+    await engine.leaveTraces?.(run, branch)
+    await freeLocks(run, branch)
+    await this.#markers.end(run, branch, 'rolled-back')
+    return 'rolled-back'
   }
 
   /** A local transaction that the settings of its connection do not affect. */

@@ -128,8 +128,6 @@ export interface Engine {
   /** Those of the named tables that exist. */
   tables(run: Statement, names: readonly string[]): Promise<readonly Table[]>
   columns(run: Statement, table: string): Promise<readonly Column[]>
-  /** The columns that an update changes without naming them. */
-  automaticColumns?(run: Statement, table: string): Promise<readonly string[]>
   foreignKeysTo(run: Statement, table: string): Promise<readonly ForeignKeyColumn[]>
   /** An expression that changes with the table's columns and triggers. */
   fingerprint(table: string): string

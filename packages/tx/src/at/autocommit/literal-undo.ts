@@ -1,20 +1,23 @@
 import { groupBy } from '@lockstep/process/internal'
 import { TxError } from '../../core/tx-error.ts'
+import type { DirtyRows, RowName } from '../dirty-rows.ts'
 import { mergedRow } from '../merged-row.ts'
 import { type Image, type RowChange, rowOf, rowsMax } from '../row-change.ts'
-import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
+import { soundAtRules } from '../rules.ts'
 import { dirtyWrite, undoChanges, type UndoTransaction, undoWithChildren } from '../undo.ts'
+import { ColumnRoles } from './column-roles.ts'
 import { currentImage, type UndoConnection, whereKey } from './current-image.ts'
 import { type Column, type ForeignKeyColumn, imageOf, keyOf, quoted } from './engine.ts'
+import { findRevertedRecords } from './reverted-records.ts'
 import type { UndoRecord } from './undo-records.ts'
 
 /** The context of one branch's rollback. */
 interface UndoOptions extends UndoConnection {
   /** The latest first. */
   readonly records: readonly UndoRecord[]
-  readonly rules: AtRules
-  /** Collects the rows with a dirty write. These are compared whole, and never merged. */
-  readonly dirty: Set<string>
+  /** A dirty row is never merged. */
+  readonly dirty: DirtyRows
+  readonly mayMerge: boolean
 }
 
 /** A row in which another writer has changed other columns, and the values that it is to get. */
@@ -24,24 +27,26 @@ interface Merge {
 }
 
 /**
- * Undoes a branch's records, which come with the latest first. `dirtyRows` is an operator's choice.
+ * Undoes a branch's records. Returns the updated rows that another writer has set back whole.
  *
  * @throws {TxError} `dirty-write` or `cannot-undo`.
  */
-export async function undoRecords(
-  connection: UndoConnection,
-  records: readonly UndoRecord[],
-  dirtyRows: 'keep' | 'restore' | undefined,
-): Promise<void> {
-  const rules = dirtyRows === undefined ? soundAtRules : resolvingRules(dirtyRows)
-  const options = { ...connection, records, rules, dirty: new Set<string>() }
-  if (dirtyRows === 'keep') {
-    // A row may prove dirty only after its later updates are undone. So a trial run finds the rows to keep.
-    await connection.run('savepoint lockstep_trial')
-    await undoChanges(new LiteralUndo(options), rules)
-    await connection.run('rollback to savepoint lockstep_trial')
+export async function undoRecords(options: UndoOptions): Promise<readonly RowName[]> {
+  const { run, records, dirty } = options
+  const roles = new ColumnRoles(options)
+  const reverted = await findRevertedRecords(options, records, roles)
+  for (const record of reverted.later) {
+    dirty.add(record)
+    if (dirty.resolution === undefined) throw dirtyWrite(record)
   }
-  await undoChanges(new LiteralUndo(options), rules)
+  if (dirty.resolution === 'keep') {
+    // A row may prove dirty only after its later updates are undone. So a trial run finds the rows to keep.
+    await run('savepoint lockstep_trial')
+    await undoChanges(new LiteralUndo(options, roles), dirty)
+    await run('rollback to savepoint lockstep_trial')
+  }
+  await undoChanges(new LiteralUndo(options, roles), dirty)
+  return reverted.first.filter((row) => !dirty.has(row))
 }
 
 /** Reads and restores the rows of one branch. An image is a list of SQL literals, one for each column. */
@@ -51,12 +56,15 @@ class LiteralUndo implements UndoTransaction<UndoRecord> {
   /** The changes of each row that is not fully undone yet, the latest first. */
   readonly #pending: Map<string, readonly UndoRecord[]>
   readonly #columns = new Map<string, readonly Column[]>()
-  readonly #automaticColumns = new Map<string, readonly string[]>()
+  readonly #roles: ColumnRoles
+  /** The rows in which another writer's change has stayed so far. */
+  readonly #mergedRows = new Set<string>()
   readonly #merges = new Map<UndoRecord, Merge>()
   #group: readonly RowChange[] = []
 
-  constructor(options: UndoOptions) {
+  constructor(options: UndoOptions, roles: ColumnRoles) {
     this.#options = options
+    this.#roles = roles
     this.#pending = new Map(groupBy(options.records, rowOf))
   }
 
@@ -75,13 +83,12 @@ class LiteralUndo implements UndoTransaction<UndoRecord> {
   }
 
   async restore(changes: readonly UndoRecord[]): Promise<void> {
-    const { rules, dirty } = this.#options
+    const { dirty } = this.#options
     for (const change of changes) {
       const merge = this.#merges.get(change)
       if (merge !== undefined) {
         if (await this.#writeMerge(change, merge)) continue
-        dirty.add(rowOf(change))
-        const action = rules.undo(change, merge.now)
+        const action = dirty.undo(change, merge.now)
         if (action === 'refuse') throw dirtyWrite(change)
         if (action === 'keep') continue
       }
@@ -96,27 +103,26 @@ class LiteralUndo implements UndoTransaction<UndoRecord> {
   /** The row's image, or the after image if the row can be merged. */
   async #comparedImage(change: UndoRecord): Promise<Image> {
     const now = await currentImage(this.#options, change)
+    // The change that stayed has reverted this one. That is a dirty write, which no image must equal.
+    const isMerged = this.#mergedRows.has(rowOf(change))
+    if (isMerged && now === change.before && (await this.#roles.changesData(change)))
+      return `${now} by another writer`
     if (soundAtRules.undo(change, now) !== 'refuse') return now
     const merge = await this.#mergeOf(change, now)
-    if (merge === undefined) {
-      this.#options.dirty.add(rowOf(change))
-      return now
-    }
+    if (merge === undefined) return now
     this.#merges.set(change, merge)
+    this.#mergedRows.add(rowOf(change))
     return change.after
   }
 
   async #mergeOf(change: UndoRecord, now: Image): Promise<Merge | undefined> {
-    const { engine, run, dirty } = this.#options
-    const { table, columns, before, after, hasGuessedColumns } = change
+    const { dirty, mayMerge } = this.#options
+    const { before, after, hasGuessedColumns } = change
     if (before === null || after === null || now === null) return undefined
-    if (hasGuessedColumns || dirty.has(rowOf(change))) return undefined
-    const automatic =
-      this.#automaticColumns.get(table) ?? (await engine.automaticColumns?.(run, table)) ?? []
-    this.#automaticColumns.set(table, automatic)
+    if (!mayMerge || hasGuessedColumns || dirty.has(change)) return undefined
     const values = mergedRow(
       { before: before.split(','), after: after.split(','), now: now.split(',') },
-      columns.map(({ name }) => (automatic.includes(name) ? 'automatic' : 'plain')),
+      await this.#roles.of(change),
     )
     return values && { now, values }
   }
@@ -142,7 +148,7 @@ class LiteralUndo implements UndoTransaction<UndoRecord> {
     const foreignChild = await this.#firstForeign(await this.#childrenOf(change, cascading))
     if (
       foreignChild === undefined ||
-      undoWithChildren(change, foreignChild, this.#options.rules) === 'restore'
+      undoWithChildren(change, foreignChild, this.#options.dirty) === 'restore'
     )
       return false
     // A row that stays is no longer pending, so its own parents stay too.
@@ -155,6 +161,7 @@ class LiteralUndo implements UndoTransaction<UndoRecord> {
     rows: readonly Row[],
   ): Promise<Row | undefined> {
     for (const row of rows) {
+      if (this.#options.dirty.keeps(row)) return row
       const changes = this.#pending.get(rowOf(row)) ?? []
       const now = changes[0] && (await currentImage(this.#options, changes[0]))
       if (!changes.some(({ before, after }) => now === before || now === after)) return row

@@ -36,7 +36,6 @@ export function mysqlEngine(driver: SqlDriver): Engine {
     clearCache: (scope) => catalog.clearCache(scope),
     tables: (run, names) => catalog.tables(run, names),
     columns: (run, table) => catalog.columns(run, table),
-    automaticColumns: (run, table) => catalog.automaticColumns(run, table),
     foreignKeysTo: (run, table) => catalog.foreignKeysTo(run, table),
   }
 }

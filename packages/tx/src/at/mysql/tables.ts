@@ -114,10 +114,6 @@ export class MysqlTables {
     return storedColumns(await this.#product(), await this.#columnRows(run, table))
   }
 
-  async automaticColumns(run: Statement, table: string): Promise<readonly string[]> {
-    return automaticNames(await this.#columnRows(run, table))
-  }
-
   async foreignKeysTo(run: Statement, table: string): Promise<readonly ForeignKeyColumn[]> {
     const keys = await this.#ownKeys(run)
     if (keys.length === 0) return []

@@ -9,8 +9,14 @@ import { columnRolesOf } from './column-roles.ts'
 import { fieldsOf } from './image-fields.ts'
 import type { UndoRecord } from './postgres-rows.ts'
 
-/** The values that stay in each merged row. A column that is restored has none. */
-export type Merges = ReadonlyMap<string, readonly (string | undefined)[]>
+interface Merge {
+  /** The values that the row keeps or gets. A column that is restored has none. */
+  readonly staying: readonly (string | undefined)[]
+  readonly now: string
+}
+
+/** The merge of each row that has one. */
+export type Merges = ReadonlyMap<string, Merge>
 
 /**
  * Finds the rows that the branch has only updated, and in which somebody else has changed only other columns.
@@ -23,7 +29,7 @@ export async function mergesOf(
 ): Promise<Merges> {
   const inserted = new Set(records.filter(({ before }) => before === null).map(rowOf))
   const rolesByTable = new Map<string, readonly ColumnRole[]>()
-  const merges = new Map<string, readonly (string | undefined)[]>()
+  const merges = new Map<string, Merge>()
   for (const [change, now] of images) {
     const { table, before, after } = change
     if (before === null || after === null || now === null || inserted.has(rowOf(change))) continue
@@ -34,16 +40,15 @@ export async function mergesOf(
     const staying = mergedRow(versions, roles)?.map((value, at) =>
       value === versions.before[at] && versions.now[at] === versions.after[at] ? undefined : value,
     )
-    if (staying !== undefined) merges.set(rowOf(change), staying)
+    if (staying !== undefined) merges.set(rowOf(change), { staying, now })
   }
   return merges
 }
 
-/** The record with the values that stay in both of its images. */
+/** The record as if it had led to the current row, from one with the values that stay. */
 export function mergedRecord(record: UndoRecord, merges: Merges): UndoRecord {
-  const staying = merges.get(rowOf(record))
-  if (staying === undefined) return record
-  const valueAt = (value: string, at: number): string => staying[at] ?? value
-  const merged = (image: Image): Image => image && `(${fieldsOf(image).map(valueAt).join()})`
-  return { ...record, before: merged(record.before), after: merged(record.after) }
+  const merge = merges.get(rowOf(record))
+  if (merge === undefined || record.before === null) return record
+  const values = fieldsOf(record.before).map((value, at) => merge.staying[at] ?? value)
+  return { ...record, before: `(${values.join()})`, after: merge.now }
 }

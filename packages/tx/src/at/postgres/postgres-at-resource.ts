@@ -21,7 +21,8 @@ import type { BranchPhase } from '../../local/xid-rules.ts'
 import { type AtOptions, checkAtOptions } from '../../local/lock-wait.ts'
 import { replaceWithTraces, sweepUndone } from '../../local/postgres/rollback-traces.ts'
 import { forgetPlans } from '../../local/undecided/plan-cache.ts'
-import { resolvingRules, soundAtRules } from '../rules.ts'
+import type { Resolution } from '../dirty-rows.ts'
+import { undoOrReport } from '../rollback.ts'
 import { SweepTimer } from '../sweep-timer.ts'
 import { withRemedy } from '../undo.ts'
 import { disableTables } from './disable.ts'
@@ -30,6 +31,7 @@ import { fittedRecordsOf } from './fitted-records.ts'
 import { PostgresAtBranch, savepoint } from './postgres-at-branch.ts'
 import { PostgresUndo } from './postgres-undo.ts'
 import { imageSettings, triggerName } from './schema.ts'
+import { storedReportOf } from './stored-report.ts'
 import { followSwapsOfBranch } from './swapped-tables.ts'
 
 /** A rollback waits this long for the local transactions of others. Then recovery retries. */
@@ -54,7 +56,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
 {
   readonly kind = 'at'
   readonly #driver: SqlDriver<Connection>
-  readonly #lockWait: AtOptions
+  readonly #options: AtOptions
   readonly #cleanups = new Semaphore()
   readonly #pendingCleanup: string[] = []
   readonly #sweeps = new SweepTimer()
@@ -65,7 +67,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     checkAtOptions(options)
     this.#driver = driverOf(database, 'postgres')
     resourceDrivers.set(this, this.#driver)
-    this.#lockWait = options
+    this.#options = options
   }
 
   /**
@@ -103,11 +105,11 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
       "select set_config('lockstep.role', current_user, true)",
       `savepoint ${savepoint}`,
     ]
-    const options = { id, timeoutMs, isolation, settings, branch, at: this.#lockWait }
+    const options = { id, timeoutMs, isolation, settings, branch, at: this.#options }
     const local = await withBranchDeadline(branch, (deadline) =>
       LocalTransaction.begin(this.#driver, deadline, options),
     )
-    return new PostgresAtBranch(local, id, this.#lockWait, () => this.#undo(id))
+    return new PostgresAtBranch(local, id, this.#options, () => this.#undo(id))
   }
 
   async prepared(prefix: string): Promise<readonly string[]> {
@@ -159,7 +161,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
 
   /**
    * Completes a rollback that found a dirty write: another writer has overwritten a change without its global lock.
-   * All other rows of the branch are restored.
+   * Nothing else completes it. All other rows of the branch are restored.
    *
    * `keep` leaves the rows as they are now. `restore` brings the old rows back whole, and destroys what was
    * written since.
@@ -193,8 +195,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   }
 
   /** Undoes a branch if it has committed, and makes sure that it never commits later. */
-  async #undo(id: string, dirtyRows?: 'keep' | 'restore'): Promise<void> {
-    const rules = dirtyRows === undefined ? soundAtRules : resolvingRules(dirtyRows)
+  async #undo(id: string, resolution?: Resolution): Promise<void> {
     const settings = [
       "set local lockstep.undoing = 'true'",
       'set constraints all deferred',
@@ -212,15 +213,26 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     const own: OwnStatements = {
       query: (sql, values) => withQueryTimeout(local.own.query(sql, values)),
     }
+    let dirtyWrite: Error | undefined
     try {
       await own.query('select lockstep.begin_undo($1)', [id])
-      await followSwapsOfBranch(own, id, dirtyRows === 'keep')
-      await new PostgresUndo(own).undo(await fittedRecordsOf(own, id, dirtyRows === 'keep'), rules)
-      await replaceWithTraces(own, id)
+      await followSwapsOfBranch(own, id, resolution === 'keep')
+      const records = await fittedRecordsOf(own, id, resolution === 'keep')
+      const undo = new PostgresUndo(own, this.#options.dirtyWriteCheck !== 'rows')
+      dirtyWrite = await undoOrReport(
+        {
+          run: (sql) => own.query(sql),
+          undo: (dirty) => undo.undo(records, dirty),
+          report: storedReportOf(own, id),
+        },
+        resolution,
+      )
+      if (dirtyWrite === undefined) await replaceWithTraces(own, id)
       await local.end('commit', 'COMMIT')
     } catch (error) {
       await local.rollback()
       throw withRemedy(error, id)
     }
+    if (dirtyWrite !== undefined) throw withRemedy(dirtyWrite, id)
   }
 }

@@ -12,6 +12,7 @@
 import { groupBy } from '@lockstep/process/internal'
 import type { OwnStatements } from '../../local/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
+import type { DirtyRows, RowName } from '../dirty-rows.ts'
 import { type Image, type RowChange, rowOf } from '../row-change.ts'
 import type { AtRules } from '../rules.ts'
 import { dirtyWrite, undoWithChildren } from '../undo.ts'
@@ -37,18 +38,21 @@ const rejectedRow = /^2[23]/
 export class PostgresUndo {
   readonly #connection: OwnStatements
   readonly #rows: PostgresRows
+  readonly #mayMerge: boolean
 
-  constructor(connection: OwnStatements) {
+  constructor(connection: OwnStatements, mayMerge: boolean) {
+    this.#mayMerge = mayMerge
     this.#connection = connection
     this.#rows = new PostgresRows(connection)
   }
 
   /**
-   * Undoes all changes of a branch. `records` has the latest first.
+   * Undoes all changes of a branch. `records` has the latest first. Returns the updated rows that another writer has
+   * set back whole.
    *
    * @throws {TxError} `dirty-write` if somebody without the global lock has overwritten a change.
    */
-  async undo(records: readonly UndoRecord[], rules: AtRules): Promise<void> {
+  async undo(records: readonly UndoRecord[], rules: DirtyRows): Promise<readonly RowName[]> {
     const inserted = netChanges(records).filter(
       ({ before, after }) => before === null && after !== null,
     )
@@ -56,7 +60,7 @@ export class PostgresUndo {
     const hidden = await hiddenChildrenOf(this.#connection, parents)
     if (hidden.length === 0) return await this.#undoRecords(records, rules, new Set())
     await this.#connection.query('savepoint lockstep_hidden')
-    await this.#undoRecords(records, rules, new Set())
+    const setBack = await this.#undoRecords(records, rules, new Set())
     // It is unknown which new row the children refer to, so all new rows of the parent table are treated
     // alike.
     const staying = touched(hidden, await hiddenChildrenOf(this.#connection, parents)).flatMap(
@@ -67,17 +71,17 @@ export class PostgresUndo {
             undoWithChildren(change, { table, key: '(hidden from this role)' }, rules) === 'keep',
         ),
     )
-    if (staying.length === 0) return
+    if (staying.length === 0) return setBack
     await this.#connection.query('rollback to savepoint lockstep_hidden')
-    await this.#undoRecords(records, rules, new Set(staying.map(rowOf)))
+    return await this.#undoRecords(records, rules, new Set(staying.map(rowOf)))
   }
 
   /** The rows of `staying` are left as they are. */
   async #undoRecords(
     records: readonly UndoRecord[],
-    rules: AtRules,
+    rules: DirtyRows,
     staying: ReadonlySet<string>,
-  ): Promise<void> {
+  ): Promise<readonly RowName[]> {
     const images = await this.#rows.lock(netChanges(records))
     const undoWith = (merges: Merges): Promise<void> =>
       this.#undoRows(
@@ -86,13 +90,17 @@ export class PostgresUndo {
         rules,
         staying,
       )
-    const merges = await mergesOf(this.#connection, records, images)
-    if (merges.size === 0) return await undoWith(merges)
-    const failure = await this.#attempt(async () => {
-      await undoWith(merges)
-      await this.#connection.query('set constraints all immediate; set constraints all deferred')
-    })
-    if (failure !== undefined) await undoWith(await this.#validMerges(merges, images))
+    const mergeable = new Map([...images].filter(([row]) => this.#mayMerge && !rules.has(row)))
+    const merges = await mergesOf(this.#connection, records, mergeable)
+    if (merges.size === 0) await undoWith(merges)
+    else {
+      const failure = await this.#attempt(async () => {
+        await undoWith(merges)
+        await this.#connection.query('set constraints all immediate; set constraints all deferred')
+      })
+      if (failure !== undefined) await undoWith(await this.#validMerges(merges, images))
+    }
+    return setBackRows(images).filter((row) => !rules.has(row))
   }
 
   /**
@@ -295,6 +303,15 @@ function endsOf(changes: readonly RowChange[]): Pick<RowChange, 'before' | 'afte
 function insertedRows(images: Images): readonly UndoRecord[] {
   return [...images].flatMap(([change, now]) =>
     change.before === null && now !== null ? [{ ...change, sample: now }] : [],
+  )
+}
+
+/** The updated rows that have their first images again. */
+function setBackRows(images: Images): readonly UndoRecord[] {
+  return [...images].flatMap(([change, now]) =>
+    now === change.before && now !== change.after && now !== null && change.after !== null
+      ? [change]
+      : [],
   )
 }
 

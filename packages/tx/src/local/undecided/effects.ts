@@ -85,7 +85,7 @@ export async function findEffects(
 }
 
 /** The bodies of the routines that some SQL calls, directly or not. */
-async function calledBy(
+export async function calledBy(
   roots: readonly string[],
   dialect: SqlDialect,
   findRoutines: FindRoutines,
