@@ -30,11 +30,30 @@ async function orders(database: LivingDatabase) {
 
 const pay = "update % set state = 'paid'"
 
-/** What becomes of a branch after it has reported a dirty write. */
+/** What a branch reports of other writers, and what becomes of it afterwards. */
 export function dirtyReportsHold(database: LivingDatabase): void {
   describe('a dirty write', () => {
     reportsLast(database)
     comparisonsHold(database)
+  })
+
+  test.each([
+    ['sale/stock', true],
+    ['resale/stock', false],
+  ])('whether %s is told that sale/db is its own transaction is %s', async (id, isOwn) => {
+    const [{ table }, at] = [await orders(database), database.at(0)]
+    const [first, second] = [`${table}.sale/db`, `${table}.${id}`]
+    const holder = await at.begin({ id: first, timeoutMs: 60_000 })
+    await holder.session.query(pay.replace('%', table))
+    await holder.changes()
+    await holder.prepare()
+    const waiter = await at.begin({ id: second, timeoutMs: 60_000 })
+    const { code, message } = Object(
+      await waiter.session.query(pay.replace('%', table)).catch((error: unknown) => error),
+    )
+    await waiter.rollback()
+    await at.finish({ id: first, evidence: '' }, 'rollback')
+    expect([code, message.includes('this very transaction')]).toEqual(['row-locked', isOwn])
   })
 }
 

@@ -36,6 +36,25 @@ test.each([
   expect([plan?.kind, found]).toEqual([kind, condition])
 })
 
+test.each([
+  "update a set n = nextval('s') where id in (1, 2)",
+  "with taken as (update a set n = n - 1 returning id) insert into b select nextval('s'), id from taken",
+])('%s can be repeated, because a gap in a sequence is no effect', async (sql) => {
+  const plan = await planOf({ sql, values: [] }, { dialect: 'postgres', shapeOf, routines }, false)
+  expect(plan?.effects).toMatchObject({ usesSequence: true, lasting: undefined })
+})
+
+test.each([
+  [{ hasTransactions: true, triggers: [] }, false],
+  [{ hasTransactions: false, triggers: [] }, true],
+  [{ hasTransactions: true, triggers: ['set @n = 1'] }, true],
+])('whether a change of a table with %j may outlast a rollback is %s', async (table, expected) => {
+  const found = async (name: readonly string[]) => ({ ...(await shapeOf(name)), ...table })
+  const catalog = { dialect: 'mysql', shapeOf: found, routines } as const
+  const plan = await planOf({ sql: 'update a set n = 1', values: [] }, catalog, false)
+  expect(plan?.mayWriteOutsideTransaction).toBe(expected)
+})
+
 test('any text gets a plan or none, and leaves its errors to the server', async () => {
   const words =
     `select insert update delete into from where set values on conflict join left and or for union

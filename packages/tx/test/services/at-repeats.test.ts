@@ -1,9 +1,10 @@
 /** No statement takes effect twice, whatever AT rolls back beside it. */
 import { hasServer } from '@lockstep/servers'
+import { warnings } from '@lockstep/testing/warnings'
 import type { Pool as MysqlPool } from 'mysql2/promise'
 import type { Pool } from 'pg'
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { choices, type LivingDatabase, trials } from '../at/living-database.ts'
+import { choices, type LivingDatabase, trials, undecided } from '../at/living-database.ts'
 import { counted } from './bank.ts'
 import { livingMysql, livingPostgres } from './living-servers.ts'
 import { sharedServer } from './shared-servers.ts'
@@ -179,6 +180,20 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
     expect(await plain('select id from journal')).toHaveLength(3)
   })
 
+  test('an earlier write of such a table does not prevent a repeat', async () => {
+    const heard = warnings()
+    const { attempt, runs } = disturbed(rank, ownRow)
+    const outcome = await attempt(
+      'xa',
+      'conditions',
+      'insert into journal values (1)',
+      start,
+      rank,
+      places,
+    )
+    expect([outcome, runs(), heard.length]).toEqual([ranked, 2, 1])
+  })
+
   test.each(choices)('under %s, a wait for a row by its key counts once', async (choice) => {
     const holder = await hold('update player set place = 9 where id = 1')
     const sql = 'update player set place = (@n := @n + 1) where id = 1'
@@ -196,6 +211,18 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
     const statements = [start, `select id ${from}`, 'select @n as n']
     expect(await attempt('at', 'conditions', ...statements)).toEqual([{ n: 3 }])
     await expect(attempt('at', 'conditions', `select count(*) ${from}`)).rejects.toThrow('twice')
+    const once = 'select count(*) as n from player where id < (@n := 4) for update'
+    expect(await attempt('at', 'conditions', once)).toEqual([{ n: 3 }])
+  })
+
+  test("AT locks the matching rows if the client's typeCast changes their keys", async () => {
+    const typeCast = (_: unknown, next: () => unknown) => `<${String(next())}>`
+    const read = { sql: 'select id from player where id = 1 for update', typeCast }
+    const { value, end } = await undecided(database.at(0), (db) => db.query(read as never))
+    const change = 'update player set place = 1 where id = 1'
+    const outcome = await trials(database).attempt('at', 'conditions', change)
+    await end('rollback')
+    expect([Object(value)[0], outcome]).toEqual([[{ id: '<1>' }], 'row-locked'])
   })
 })
 
@@ -230,8 +257,20 @@ describe.skipIf(!hasServer('postgres'))('in PostgreSQL', () => {
       ...['default', 'next_place()', `"nextval"('places')`].map(
         (value) => `update player set place = ${value} where id < 4`,
       ),
-      'update player set place = claim(id) where id = 2',
-    ])('%s is refused instead', async (sql) => {
+    ])('%s leaves a gap in its sequence', async (sql) => {
+      const { attempt, runs } = disturbed(sql, ownRow)
+      const outcome = await attempt(
+        mode,
+        'conditions',
+        "select setval('places', 1, false)",
+        sql,
+        places,
+      )
+      expect([outcome, runs()]).toEqual([[{ place: 4 }, { place: 5 }, { place: 6 }], 2])
+    })
+
+    test('one that takes an advisory lock is refused instead', async () => {
+      const sql = 'update player set place = claim(id) where id = 2'
       const { attempt, runs } = disturbed(sql, ownRow)
       expect([await attempt(mode, 'conditions', sql), runs()]).toEqual(['row-locked', 1])
     })

@@ -17,6 +17,7 @@ import { maskSql } from '../../local/masked-sql.ts'
 import { Attempts } from '../../local/undecided/attempts.ts'
 import { findVariables } from '../../local/undecided/effects.ts'
 import type { Reader } from '../../local/undecided/reader.ts'
+import { explainOwnLock } from '../own-lock.ts'
 import type { Catalog } from './catalog.ts'
 import { NotEnabledError, type Reach, reachOf } from './changed-tables.ts'
 import type { Engine, Execute } from './engine.ts'
@@ -254,7 +255,7 @@ export class AutocommitStatements<Session> {
       return await whenUnlocked(attempt, options)
     } catch (error) {
       taken = undefined
-      throw typedRefusal(error)
+      throw explainOwnLock(typedRefusal(error), id)
     } finally {
       waiter.leave(taken)
     }

@@ -40,27 +40,30 @@ export async function readAndLock<Result>(
   const clause = onLocked === 'wait' ? 'for update' : `for update ${onLocked}`
   const select = read.select + (database.builtOn ? clause : database.dialect.forUpdate)
   const key = keyOf({ columns })
+  const lockMatches = (): Promise<Result> => send(`${lock} ${read.where}`, read.values)
   if (!returnsRows || key.length === 0) {
     refuseEffects(read, engine, reach)
     const result = await send(select)
-    await send(`${lock} ${read.where}`, read.values)
+    await lockMatches()
     return result
   }
   const result = await send(addHiddenColumns(select, engine.dialect, [imageOf(engine, alias, key)]))
-  const [keys = []] = takeHiddenColumns(result, 1)
+  const [images = []] = takeHiddenColumns(result, 1)
+  const keys = images.map((image) => literalsIn(image, key.length))
+  if (!keys.every((one) => one !== undefined)) {
+    // The client's `typeCast` has changed a string, so the returned rows are unknown.
+    refuseEffects(read, engine, reach)
+    await lockMatches()
+    return result
+  }
   for (let start = 0; start < keys.length; start += batchSize) {
-    const rows = keys.slice(start, start + batchSize).map((image) => hasKey(key, image))
+    const rows = keys.slice(start, start + batchSize).map((literals) => hasKey(key, literals))
     await run(`${lock} where ${rows.join(' or ')}`)
   }
   return result
 }
 
-function hasKey(key: readonly Column[], image: string): string {
-  const literals = literalsIn(image, key.length)
-  if (literals === undefined) {
-    const text = "the client's typeCast has changed a string, so the rows of this read are unknown"
-    throw new TxError('cannot-undo', text)
-  }
+function hasKey(key: readonly Column[], literals: readonly string[]): string {
   const equations = key.map(({ name }, at) => {
     // In the connection's time zone, an hour may come twice.
     const [, seconds] = /^from_unixtime(.*)/.exec(literals[at] ?? '') ?? []
@@ -72,12 +75,12 @@ function hasKey(key: readonly Column[], image: string): string {
 
 /** The update evaluates the `WHERE` clause a second time. */
 function refuseEffects({ where }: LockingRead, { dialect }: Engine, { outline }: Reach): void {
-  const { variables, lasting, usesSequence } = visibleEffects(where, dialect)
+  const { variables, lasting } = visibleEffects(where, dialect)
   const { database } = outline.names
   const hasEffects =
-    variables.some((one) => one.startsWith('@')) ||
+    // A variable that is named once gets the same value both times.
+    variables.some((one) => one.startsWith('@') && where.split(one).length > 2) ||
     lasting !== undefined ||
-    usesSequence ||
     outline.definitions.some(
       ({ name, text, writes }) =>
         writes && text !== undefined && mentions(where, database, { database, name }),

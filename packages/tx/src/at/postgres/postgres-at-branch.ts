@@ -12,6 +12,7 @@ import { type AtOptions, isRowLocked, whenUnlocked } from '../../local/lock-wait
 import { notifies, notifiersIn } from '../../local/postgres/notifications.ts'
 import { Attempts } from '../../local/undecided/attempts.ts'
 import { outboxRefusal } from '../outbox-refusal.ts'
+import { explainOwnLock } from '../own-lock.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import { LastvalGuard } from './lastval-guard.ts'
 import { withGlobalLockCheck, checkForm, textOfStatement } from './global-lock-check.ts'
@@ -168,7 +169,9 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
         },
       },
       this.#lockWait,
-    )
+    ).catch((error: unknown) => {
+      throw explainOwnLock(error, this.#id)
+    })
   }
 
   #refuseNotification(sql: string, notifiers: readonly string[]): void {

@@ -52,6 +52,7 @@ export async function readShape(
       fields: {
         home: 'table_schema',
         name: 'table_name',
+        engine: 'engine',
         definition: `(select view_definition ${about('views')})`,
         has_log: `(select count(*) ${about('tables', "'lockstep_change'")})`,
         has_markers: `(select count(*) ${about('tables', "'lockstep_branch'")})`,
@@ -84,6 +85,7 @@ export async function readShape(
     isEnabled: table['has_log'] === '1' && definition === null,
     seesMarkers: table['has_markers'] === '1',
     seesUndone: table['has_undone'] === '1',
+    hasTransactions: table['engine'] === 'InnoDB',
     triggers: bodies.map(({ body }) => body ?? ''),
     definition,
   }

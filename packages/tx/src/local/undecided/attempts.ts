@@ -6,12 +6,21 @@
  * 2. It is rolled back, but `@n` stays 3.
  * 3. The second attempt gives the places 4, 5, 6.
  *
- * So variables are restored. A statement with an effect that nothing can undo is not repeated.
+ * So variables are restored. A statement with an effect that nothing can undo is not repeated. A gap in a
+ * sequence is no effect, because any concurrent caller leaves one too.
  */
+import { warnOnce } from '@lockstep/process/internal'
 import { NotRepeatableError } from '../lock-wait.ts'
 import type { Effects } from './effects.ts'
 
 const copyAt = (index: number): string => `@lockstep_saved${index}`
+
+/** For a repeat that is harmless as far as Lockstep can see. */
+export function warnOfRepeat(effect: string): void {
+  warnOnce(
+    `a statement is repeated beside AT. No rollback undoes ${effect}, so if that had a lasting effect, it now has it twice`,
+  )
+}
 
 /** The attempts of one statement of the application. */
 export class Attempts {
@@ -26,7 +35,7 @@ export class Attempts {
     this.#named = [...named]
   }
 
-  /** Whether nothing that was sent has an effect which outlasts a rollback. */
+  /** Whether nothing that was sent may have an effect which outlasts a rollback. */
   get isRepeatable(): boolean {
     return this.#isRepeatable
   }
@@ -37,8 +46,10 @@ export class Attempts {
   }
 
   /** @throws {NotRepeatableError} if an earlier attempt has had a lasting effect. */
-  admit(sql: string, { lasting }: Effects): void {
-    if (lasting !== undefined && this.hasSent(sql)) throw new NotRepeatableError(lasting)
+  admit(sql: string, { lasting, doubtful }: Effects): void {
+    if (!this.hasSent(sql)) return
+    if (lasting !== undefined) throw new NotRepeatableError(lasting)
+    if (doubtful !== undefined) warnOfRepeat(doubtful)
   }
 
   /** Call this just before each attempt. `query` runs a statement on its connection. */
@@ -48,7 +59,7 @@ export class Attempts {
     query: (sql: string) => Promise<unknown>,
   ): Promise<void> {
     this.admit(sql, effects)
-    this.#isRepeatable &&= effects.lasting === undefined
+    this.#isRepeatable &&= effects.lasting === undefined && effects.doubtful === undefined
     const [first = sql] = this.#sent
     this.#sent.add(sql)
     if (first !== sql) return

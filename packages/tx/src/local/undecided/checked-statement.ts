@@ -2,7 +2,7 @@ import { sqlFailureOf } from '@lockstep/drivers'
 import { addHiddenColumns, takeHiddenColumns } from '../hidden-columns.ts'
 import { isRowLocked, NotRepeatableError, whenUnlocked } from '../lock-wait.ts'
 import { addConditions, type SelectClauses } from '../select-clauses.ts'
-import type { Attempts } from './attempts.ts'
+import { type Attempts, warnOfRepeat } from './attempts.ts'
 import { awaitCommits, awaitEnds, isPending, StaleResultError } from './conflict-wait.ts'
 import type { Dependency } from './dependencies.ts'
 import type { Plan } from './plan.ts'
@@ -118,8 +118,11 @@ export class CheckedStatement<Result> {
     await transaction.query(savepoint)
     const undo = async (): Promise<void> => {
       await transaction.query(`rollback to ${savepoint}`)
-      if ((await transaction.wasRollbackPartial?.()) === true)
-        throw new NotRepeatableError('a change of a table without transactions')
+      if ((await transaction.wasRollbackPartial?.()) !== true) return
+      // The server says so for an earlier statement's change too.
+      const effect = 'a change of a table without transactions'
+      if (plan.mayWriteOutsideTransaction) throw new NotRepeatableError(effect)
+      warnOfRepeat(effect)
     }
     const result = await whenUnlocked({ run, isLocked, undo, retriesMin }, {})
     if (transaction.keepsSavepoint !== true) await transaction.query(`release ${savepoint}`)

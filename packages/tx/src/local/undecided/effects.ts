@@ -9,7 +9,9 @@ export interface Effects {
   readonly variables: readonly string[]
   /** A function whose effect cannot be undone, such as `get_lock`. */
   readonly lasting: string | undefined
-  /** Whether it takes values from a sequence, other than the generated keys of defaults and triggers. */
+  /** Such a function in a use that seems to leave nothing: a lock that is released again, or a remote query. */
+  readonly doubtful: string | undefined
+  /** Whether it moves a sequence, other than the generated keys of defaults and triggers. */
   readonly usesSequence: boolean
   /** Whether it may write through a routine of the application, even if it finds no row. */
   readonly callsRoutines: boolean
@@ -36,9 +38,11 @@ const call = new RegExp(
 /** Keywords and built-in functions that are common in writes, and not worth a look at the catalog. */
 const notRoutine = /^(?:nextval|conflict|value|set|index|key|over|lateral|materialized)$/
 const variable = new RegExp(`(?<!@)@(?:[${letter}.]+|"+)`, 'g')
-const lastingCall =
-  /\b(?:(?:get_lock|release_lock|release_all_locks|setval|pg_(?:try_)?advisory_(?:un)?lock\w*|dblink\w*)(?=\s*\()|into\s+(?:out|dump)file\b)/i
-const sequenceUse = /\b(?:nextval|next\s+value\s+for)\b/i
+const locking = /\b(?:get_lock|pg_(?:try_)?advisory_lock\w*)(?=\s*\()/i
+const unlocking = /\b(?:release_lock|release_all_locks|pg_advisory_unlock\w*)(?=\s*\()/i
+const remoteQuery = /\bdblink(?=\s*\()/i
+const external = /\b(?:dblink\w+(?=\s*\()|into\s+(?:out|dump)file\b)/i
+const sequenceUse = /\b(?:nextval|setval|next\s+value\s+for)\b/i
 
 /** The user variables that a statement names. */
 export function findVariables(sql: string, dialect: SqlDialect): readonly string[] {
@@ -57,10 +61,29 @@ export function visibleEffects(sql: string, dialect: SqlDialect): Effects {
   ]
   return {
     variables: dialect === 'mysql' ? variables : [],
-    lasting: lastingCall.exec(masked)?.[0],
+    ...lastingEffects(sql, masked, dialect),
     usesSequence: sequenceUse.test(masked),
     callsRoutines: false,
   }
+}
+
+function lastingEffects(
+  sql: string,
+  masked: string,
+  dialect: SqlDialect,
+): Pick<Effects, 'lasting' | 'doubtful'> {
+  const [lock, unlock, remote, other] = [locking, unlocking, remoteQuery, external].map(
+    (pattern) => pattern.exec(masked)?.[0],
+  )
+  const isInString = (words: RegExp): boolean =>
+    sql.split(words).length > maskSql(sql, dialect).split(words).length
+  const isRemoteRead =
+    remote !== undefined &&
+    isInString(/\bselect\b/i) &&
+    !isInString(/\b(?:insert|update|delete|merge|call)\b/i)
+  const isReleased = lock !== undefined && unlock !== undefined
+  const lasting = other ?? (isReleased ? undefined : (lock ?? unlock))
+  return { lasting: lasting ?? (isRemoteRead ? undefined : remote), doubtful: lock ?? remote }
 }
 
 /** The effects of a statement and of all that it runs. */
@@ -79,6 +102,7 @@ export async function findEffects(
   return {
     variables: [...new Set(all.flatMap(({ variables }) => variables))],
     lasting: all.find(({ lasting }) => lasting !== undefined)?.lasting,
+    doubtful: all.find(({ doubtful }) => doubtful !== undefined)?.doubtful,
     usesSequence: direct.some(({ usesSequence }) => usesSequence),
     callsRoutines: called.length + implied.length > 0,
   }

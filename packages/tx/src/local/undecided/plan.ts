@@ -34,6 +34,8 @@ export interface Plan extends LockingQueries {
   readonly changes: readonly string[]
   /** Whether it may change anything, also a temporary table or through a routine. */
   readonly mayWrite: boolean
+  /** Whether the catalog leaves it open that it changes a table without transactions. */
+  readonly mayWriteOutsideTransaction: boolean
   readonly effects: Effects
 }
 
@@ -87,11 +89,9 @@ export async function planOf(
   // AT cannot check the rows that a read locks through a view.
   const isVisible = first.role !== 'locked' || tables.length > 0
   const kind = isAlone && isDirect && isVisible ? kindOf(first, shapes, tolerated) : general
-  // A sequence has gaps anyway, but a statement that numbers the rows which it finds would shift them all.
-  const numbersRows = effects.usesSequence && kind === general && first.written?.isListed !== true
   const actsWithoutRow =
     effects.callsRoutines ||
-    effects.lasting !== undefined ||
+    (effects.lasting ?? effects.doubtful) !== undefined ||
     reached.some(({ hasEffects }) => hasEffects)
   return {
     ...dependencies,
@@ -101,8 +101,15 @@ export async function planOf(
     insertedRows: isAlone && first.role === 'inserted' ? first.written?.rows.length : undefined,
     changes: [...shapes].flatMap(([source, { name }]) => (writes(source) ? name : [])),
     mayWrite: effects.callsRoutines || sources.some(writes),
-    effects: numbersRows ? { ...effects, lasting: effects.lasting ?? 'nextval' } : effects,
+    mayWriteOutsideTransaction:
+      effects.callsRoutines || sources.some((one) => writes(one) && !isUndone(named.get(one.name))),
+    effects,
   }
+}
+
+/** Whether the server's rollback undoes all that a change of this table does. */
+function isUndone(shape: Shape | undefined): boolean {
+  return shape?.hasTransactions === true && shape.triggers?.length === 0
 }
 
 /** PostgreSQL's locking clause also covers a subquery in FROM. */

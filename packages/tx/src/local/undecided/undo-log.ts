@@ -33,6 +33,8 @@ export interface Shape {
   readonly isEnabled: boolean
   /** Whether a statement that changes no row may have an effect all the same, by a trigger or a rule. */
   readonly hasEffects?: boolean
+  /** Only for a server that also has tables without transactions. */
+  readonly hasTransactions?: boolean
   /** The bodies of the application's triggers. */
   readonly triggers?: readonly string[]
   /** The query of a view. */
