@@ -1,4 +1,4 @@
-import { type Fault, Refusal } from '@lockstep/process'
+import { type Fault, type NodeId, Refusal, systemClock } from '@lockstep/process'
 import { consoleWords, type Lab, labFor, plainWord } from '@lockstep/sim'
 import {
   type Administrator,
@@ -12,6 +12,7 @@ import {
 } from '@lockstep/cluster'
 import { awaitReady, LastingClient, viewsOf } from '@lockstep/cluster/internal'
 import { messageOf } from '@lockstep/process/async'
+import { awaitLeadership } from './terminal/leadership.ts'
 import { clientRows } from './terminal/outside-clients.ts'
 
 /** The response to a line typed at the prompt. */
@@ -68,6 +69,7 @@ const gatewayCommands: Readonly<Record<string, Command>> = {
 const logLinesShown = 20
 /** A cluster without a quorum cannot close a session. */
 const closeTimeoutMs = 2_000
+const transferTimeoutMs = 10_000
 
 export interface ClusterConsoleOptions {
   readonly cluster: Cluster
@@ -119,7 +121,10 @@ export class ClusterConsole {
     const { administrator, cluster } = this.#options
     const [first = ''] = words
     const verb = Object.hasOwn(administrator.verbs, name) ? administrator.verbs[name] : undefined
-    if (verb !== undefined) return { rows: await verb.run(words) }
+    if (verb !== undefined) {
+      const rows = await verb.run(words)
+      return { rows: name === 'transfer' ? await this.#transferOutcome(first, rows) : rows }
+    }
     if (name === 'quit' || name === 'exit') return { rows: [], quit: true }
     if (name === 'help') return { rows: this.#help() }
     if (name === 'status') return { rows: [...(await this.status()), ...(await this.#diagnosis())] }
@@ -157,6 +162,17 @@ export class ClusterConsole {
     if (await awaitReady(cluster, lab, fault.node)) return [[faultText(fault)]]
     const warning = `${fault.node} has not caught up, and does not count until it has. 'status' shows when.`
     return [[faultText(fault)], [warning], ...(await this.#diagnosis())]
+  }
+
+  /** A lab's verb only begins a leadership transfer. A `transfer` of anything else keeps its `rows`. */
+  async #transferOutcome(
+    to: NodeId,
+    rows: ConsoleResponse['rows'],
+  ): Promise<ConsoleResponse['rows']> {
+    const { cluster, lab } = this.#options
+    if (!lab.roles.includes('leader') || !cluster.nodes.includes(to)) return rows
+    const findLeader = (): Promise<NodeId | undefined> => holderOf(cluster, lab, 'leader')
+    return [[(await awaitLeadership(to, findLeader, systemClock, transferTimeoutMs)).text]]
   }
 
   /** Why the cluster does not serve, if the lab can tell. */

@@ -43,8 +43,8 @@ export class RaftClient<Command = unknown, Result = unknown, Query = unknown> ex
   }
 
   /**
-   * Asks the leader to transfer leadership to another voter. Resolves once the transfer has begun. The leader
-   * aborts it after an election timeout.
+   * Asks the leader to transfer leadership to another voter. Resolves once the transfer has begun, which does not
+   * mean that `to` will lead: the leader aborts the transfer after an election timeout.
    */
   async transferLeadership(to: NodeId, options?: CallOptions): Promise<void> {
     orThrow(await this.try.transferLeadership(to, options))

@@ -22,6 +22,9 @@ import { queryMembers } from './query-members.ts'
 /** How long a command that has failed waits for the states of the nodes. */
 const explainWithinMs = 500
 
+/** How long a node may take to respond, before it is skipped. */
+export const attemptTimeoutMs = 1_000
+
 /** The options that every command of `kv` takes. */
 export interface KvOptions extends ClusterOptions {
   readonly json?: boolean
@@ -46,7 +49,7 @@ export function withStore<Value>(
   return withCluster(options, identity, async ({ port, cluster, signal }) => {
     const nodes = Object.keys(cluster.urls)
     const timeoutMs = options.timeout
-    const store = new StoreClient(port, { nodes, timeoutMs, attemptTimeoutMs: 1_000, signal })
+    const store = new StoreClient(port, { nodes, timeoutMs, attemptTimeoutMs, signal })
     const value = await work(store.try, cluster, port)
     if (process.exitCode === exit.unexpected) await queryMembers(cluster, explainWithinMs)
     return value

@@ -7,6 +7,7 @@ import { addRecover } from './recover.ts'
 import { addSnapshot } from './snapshot.ts'
 import { addStatus } from './status.ts'
 import { addTransactions } from './transactions.ts'
+import { addTransfer } from './transfer.ts'
 import { addWatch } from './watch.ts'
 
 export function addKv(program: Command): void {
@@ -20,6 +21,6 @@ export function addKv(program: Command): void {
   kv.commandsGroup('Read and write:')
   for (const add of [addOperations, addTransactions, addLeases, addWatch]) add(kv)
   kv.commandsGroup('Operate the cluster:')
-  for (const add of [addMembers, addStatus, addHash, addSnapshot, addRecover]) add(kv)
+  for (const add of [addMembers, addTransfer, addStatus, addHash, addSnapshot, addRecover]) add(kv)
   kv.commandsGroup('Help:').helpCommand(true)
 }

@@ -35,9 +35,6 @@ export function addMembers(kv: Command): void {
   step('promote', 'Promotes a learner to a voter once it has nearly caught up.')
   step('demote', 'Makes a voter a learner.')
   step('remove', 'Removes a member. Its process keeps running until you stop it.')
-  kvCommand(kv, 'transfer <node>', 'Transfers leadership to a voter.', 'transfer n3').action(
-    transfer,
-  )
 }
 
 async function list(options: KvOptions): Promise<void> {
@@ -100,17 +97,4 @@ function printMembers(members: Configuration, urls: Peers): void {
 /** The log has the addresses of the members that joined later, and these take precedence. */
 function addressesOf({ addresses }: Configuration, urls: Peers): Peers {
   return { ...urls, ...Object.fromEntries(addresses.map(({ id, address }) => [id, address])) }
-}
-
-async function transfer(to: string, options: KvOptions): Promise<void> {
-  await withStore(options, async (store) => {
-    const began = (await store.transferLeadership(to)).type === 'ok'
-    if (options.json === true) printJson({ type: began ? 'ok' : 'failed', to })
-    else if (began) printLine(`The leader transfers leadership to ${to}.`)
-    else
-      printLine(
-        `No leader answered in time, or ${to} is not a voter, or leads already. See 'member list'.`,
-      )
-    process.exitCode = began ? exit.expected : exit.unexpected
-  })
 }

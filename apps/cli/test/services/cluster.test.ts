@@ -67,6 +67,15 @@ describe('cluster', { timeout }, () => {
     })
   })
 
+  test('reports the outcome of a leadership transfer at the prompt', async () => {
+    await inDirectory(async (directory) => {
+      const input = 'kill n3\nput x 1\ntransfer n3\n'
+      const { stdout } = await lockstep(['cluster', 'raft', '--dir', directory], { input })
+      expect(stdout).toContain('n3 did not take over in time')
+      expect(stdout).not.toContain('The leader transfers')
+    })
+  })
+
   test('is found by kv, refuses a second one in its directory, and ends its nodes on SIGTERM', async () => {
     await inDirectory(async (directory) => {
       const { child, finished, line } = startLockstep(['cluster', 'raft', '--dir', directory])

@@ -84,7 +84,7 @@ class Members {
     if (outcome.type === 'ok') return `The leader transfers leadership to ${id}.`
     throw new Refusal(
       'not-transferred',
-      `Leadership was not transferred: no leader answered in time, ${id} is not a voter, or ${id} leads already.`,
+      `Leadership was not transferred: no leader answered in time, or ${id} is not a voter.`,
     )
   }
 

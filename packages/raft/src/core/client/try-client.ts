@@ -237,7 +237,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     if (response.maybeProposed)
       return this.#stopConditions.explained<FailureCode>(unknownAfter(response), options?.signal)
     if (response.result?.type !== 'unknown-member') return this.#failureOf(response, options)
-    return failed('unknown-member', `${to} is not a voter, or leads already`)
+    return failed('unknown-member', `${to} is not a voter`)
   }
 
   /** Applies all steps of a membership change together. */
