@@ -1,8 +1,10 @@
 import {
+  type ChangeOptions,
   type Configuration,
   membersOf,
   type MembershipOutcome,
   type MembershipStep,
+  type TryStoreClient,
 } from '@lockstep/raft'
 import type { Command } from 'commander'
 import { memberRows } from '@lockstep/raft/lab'
@@ -50,25 +52,40 @@ async function list(options: KvOptions): Promise<void> {
 
 async function add(id: string, address: string, options: AddOptions): Promise<void> {
   await withStore(options, async (store, { urls }) => {
-    const take = (step: MembershipStep): Promise<MembershipOutcome> =>
-      store.changeMembership({ steps: [step] }, { patienceMs: options.timeout })
-    let outcome: MembershipOutcome = await store.members()
-    if (outcome.type !== 'ok') return report(outcome, urls, options)
-    if (!membersOf(outcome.value).includes(id)) {
-      outcome = await take({ type: 'add-learner', id, address })
-    } else if ((addressesOf(outcome.value, urls)[id] ?? address) !== address) {
+    const members = await store.members()
+    if (members.type !== 'ok') return report(members, urls, options)
+    const isMember = membersOf(members.value).includes(id)
+    if (isMember && (addressesOf(members.value, urls)[id] ?? address) !== address) {
       throw new UsageError(`${id} is a member already, at another address. Remove it first.`)
     }
-    if (outcome.type !== 'ok' || options.learner === true || outcome.value.voters.includes(id)) {
-      return report(outcome, urls, options)
+    const patience = { patienceMs: options.timeout }
+    const added = await ensureMember(store, id, address, patience)
+    if (added.type !== 'ok' || options.learner === true || added.value.voters.includes(id)) {
+      return report(added, urls, options)
     }
-    const promoted = await take({ type: 'promote', id })
+    const promoted = await store.changeMembership({ steps: [{ type: 'promote', id }] }, patience)
     report(promoted, urls, options)
     if (promoted.type === 'ok') return
     printDiagnostic(
       `${id} is a learner. Check that it runs at ${address} with --join, and add it again.`,
     )
   })
+}
+
+/**
+ * Adds a learner, unless the node is a member. The leader's list cannot tell, because it includes a change that is
+ * not committed and may yet be lost. But the leader refuses with `already-a-member` only after the commit.
+ */
+export async function ensureMember(
+  store: TryStoreClient,
+  id: string,
+  address: string,
+  options: ChangeOptions,
+): Promise<MembershipOutcome> {
+  const steps = [{ type: 'add-learner', id, address }] as const
+  const outcome = await store.changeMembership({ steps }, options)
+  const isMember = outcome.type === 'failed' && outcome.code === 'already-a-member'
+  return isMember ? store.members() : outcome
 }
 
 async function changeBy(step: MembershipStep, options: KvOptions): Promise<void> {

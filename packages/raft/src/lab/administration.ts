@@ -1,7 +1,12 @@
 /** Changes the members of a live cluster: its configuration and its processes. */
 import { type Fact, type Milliseconds, type NodeId, Refusal, withFact } from '@lockstep/process'
 import type { Administration, Fleet, Verb } from '@lockstep/sim'
-import { type Configuration, membersOf, type MembershipStep } from '../core/configuration.ts'
+import {
+  type ChangeRefusalCode,
+  type Configuration,
+  membersOf,
+  type MembershipStep,
+} from '../core/configuration.ts'
 import { StoreClient } from '../store/client.ts'
 import { english } from './english.ts'
 import { missingWithout } from './majority.ts'
@@ -50,21 +55,22 @@ class Members {
   async join(id: NodeId): Promise<string> {
     if (!this.#isKnown(id)) await this.#fleet.start(id)
     const members = await this.#members()
-    if (members.voters.includes(id)) return `${id} votes already.`
     if (!membersOf(members).includes(id)) {
       await this.#step({ type: 'add-learner', id }, 'admin-not-added')
     }
-    await this.#step({ type: 'promote', id }, 'admin-not-promoted')
-    return `${id} runs, has caught up, and votes.`
+    await this.#step({ type: 'promote', id }, 'admin-not-promoted', 'already-a-member')
+    return members.voters.includes(id)
+      ? `${id} votes already.`
+      : `${id} runs, has caught up, and votes.`
   }
 
   /** Removes a node from the configuration, and then ends its process. */
   async leave(id: NodeId): Promise<string> {
     const members = await this.#members()
-    const isMember = membersOf(members).includes(id)
-    if (!isMember && !this.#isKnown(id)) throw refusal('unknown-node', { id })
+    if (!membersOf(members).includes(id) && !this.#isKnown(id))
+      throw refusal('unknown-node', { id })
     this.#checkMajority(members.voters, id)
-    if (isMember) await this.#step({ type: 'remove', id }, 'admin-not-removed')
+    await this.#step({ type: 'remove', id }, 'admin-not-removed', 'unknown-node')
     if (this.#isKnown(id)) await this.#fleet.end(id)
     return `${id} is no longer a member, and has ended. Its disk stays.`
   }
@@ -134,12 +140,20 @@ class Members {
     throw refusal('no-leader')
   }
 
-  async #step(step: MembershipStep, stateCode: string): Promise<void> {
+  /**
+   * `doneCode` is the refusal which says that an earlier attempt is committed. The list of members cannot tell,
+   * because it includes a change that may yet be lost.
+   */
+  async #step(
+    step: MembershipStep,
+    stateCode: string,
+    doneCode?: ChangeRefusalCode,
+  ): Promise<void> {
     const outcome = await this.#store.try.changeMembership(
       { steps: [step] },
       { patienceMs: changeTimeoutMs },
     )
-    if (outcome.type === 'ok') return
+    if (outcome.type === 'ok' || outcome.code === doneCode) return
     const text = `${outcome.text.charAt(0).toUpperCase()}${outcome.text.slice(1)}.`
     if (outcome.type === 'unknown')
       throw withFact(new Refusal('unknown', text), { say: 'members.unknown' })
