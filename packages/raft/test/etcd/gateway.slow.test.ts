@@ -17,6 +17,15 @@ test('both kinds of client mean the same keys and values', async () => {
   expect(await etcd.store.get('é')).toBe('ü')
 })
 
+test('leases are listed by expiry', async () => {
+  const { client } = await started()
+  const ids: string[] = []
+  for (const TTL of [9000, 600, 600, 600, 600, 600])
+    ids.push((await client.call('Lease/LeaseGrant', { TTL })).ID)
+  const { leases } = await client.call('Lease/LeaseLeases')
+  expect(leases).toEqual([...ids.slice(1), ids[0]].map((ID) => ({ ID })))
+})
+
 test('bytes, the history and the alarm survive a restart, from the log or from a snapshot', async () => {
   const values = [randomBytes(300), Buffer.from(`\ufeff${'x'.repeat(300)}`), Buffer.from('\uffff')]
   for (const snapshotEntries of [1, 10_000]) {

@@ -23,7 +23,7 @@ import type { Caller, Channel } from './channel.ts'
 import { failuresMax, type Place, removeKey, settleMs, txnIf } from './lock-key-removal.ts'
 import type { Member } from './member.ts'
 import { keyRangeOf } from './operations.ts'
-import { randomLeaseId } from './unary.ts'
+import { nextLeaseId } from './unary.ts'
 import type { Wakeup } from './wakeup.ts'
 
 const waitersMax = 10_000
@@ -125,7 +125,7 @@ export class LockQueues {
       await sleep(leaderPollMs)
       if (channel.hasEnded) return undefined
     }
-    const lease = given || randomLeaseId()
+    const lease = given || nextLeaseId()
     if (given === 0)
       await this.#member.propose({ type: 'grant', lease, ttlMs: ownLeaseTtlMs }, caller)
     const key = textOfEtcdBytes(suffixed(name, `/${lease.toString(16)}`))

@@ -86,8 +86,17 @@ export const compact: Unary<{ readonly revision: Int64 }> = async (member, reque
 }
 
 /** As in etcd, the server's ids keep clear of the small ones that clients choose. */
-export function randomLeaseId(): number {
-  return randomInt(2 ** 32, 2 ** 48)
+const leaseIds = { min: 2 ** 32, max: 2 ** 48, stepMax: 2 ** 20 }
+let lastLeaseId = leaseIds.max
+
+/**
+ * The ids ascend, as etcd's do, so leases that expire in the same millisecond are listed in the order of their
+ * grants. A random start and random steps keep those of different members apart.
+ */
+export function nextLeaseId(): number {
+  lastLeaseId += randomInt(1, leaseIds.stepMax)
+  if (lastLeaseId >= leaseIds.max) lastLeaseId = randomInt(leaseIds.min, leaseIds.max)
+  return lastLeaseId
 }
 
 export const grant: Unary<LeaseRequest & { readonly TTL: Int64 }> = async (
@@ -95,7 +104,7 @@ export const grant: Unary<LeaseRequest & { readonly TTL: Int64 }> = async (
   { ID, TTL },
   caller,
 ) => {
-  const lease = leaseOf(ID) || randomLeaseId()
+  const lease = leaseOf(ID) || nextLeaseId()
   if (lease === numberMax)
     throw invalid(`the id of a lease must be from 0 to ${numberMax - 1}; 0 lets the server choose`)
   const ttlMs = 1000 * Math.min(Math.max(ttlMinSeconds, TTL.toNumber()), ttlBeyondSeconds)
@@ -138,10 +147,20 @@ function secondsOf(ms: Milliseconds): number {
   return Math.floor(ms / 1000)
 }
 
+/** As in etcd, the lease that expires first is listed first. The store lists them by id, which breaks ties. */
 export const leases: Unary<object> = async (member, _, caller) => {
   await member.barrier.wait()
   const list = valueOf(await member.reads.query({ type: 'leases' }, caller))
-  return { header: member.header(list.revision), leases: list.leases.map((ID) => ({ ID })) }
+  const byExpiry = list.leases
+    .map((ID) => ({ ID, expiresAt: expiryOf(member, ID) }))
+    .toSorted((a, b) => a.expiresAt - b.expiresAt)
+  return { header: member.header(list.revision), leases: byExpiry.map(({ ID }) => ({ ID })) }
+}
+
+/** When a lease expires, by the time of the log. That is its remaining TTL at the time 0. */
+function expiryOf({ node }: Member, lease: number): Milliseconds {
+  const left = node.store.query({ type: 'time-to-live', lease }, 0)
+  return left.type === 'time-to-live' ? left.ttlMs : 0
 }
 
 export const memberList: Unary<{ readonly linearizable: boolean }> = async (member, request) => {
