@@ -1,5 +1,6 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
-import { InvalidOptionError, option, type OptionRules } from '@lockstep/process/async'
+import { InvalidOptionError, option } from '@lockstep/process/async'
+import type { SettingRules } from '@lockstep/process/internal'
 import { withDefaults } from '@lockstep/process/replication'
 
 /**
@@ -232,8 +233,11 @@ function checkReads({ reads, checkQuorum, clockDriftMax }: RaftConfig): void {
 
 const fromZero = option.number({ min: 0 })
 
+/** Only a store reads these, and its defaults imply their rules. */
+type StoreSetting = 'historyRevisions' | 'leaseTtlMinMs' | 'watchesMax'
+
 /** All other settings are flags, or numbers of at least 1. */
-const rules: Partial<OptionRules<RaftOptions>> = {
+const rules: SettingRules<RaftConfig, Omit<RaftOptions, StoreSetting>> = {
   nodes: (nodes) => (Array.isArray(nodes) ? undefined : 'an array of names'),
   bootstrap: option.flag,
   earlyElection: option.flag,
@@ -247,6 +251,7 @@ const rules: Partial<OptionRules<RaftOptions>> = {
   commitDelayMs: fromZero,
   confirmDelayMs: fromZero,
   keepEntries: fromZero,
+  logBytesMax: option.number(),
   learnerLagMax: fromZero,
   lingerMs: fromZero,
   // A setting of the store, which must not be taken for a misspelt `batchBytesMax`.

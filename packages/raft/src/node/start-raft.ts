@@ -1,5 +1,5 @@
 import { checkEmbedded, embed, type EmbeddedOptions } from '@lockstep/host'
-import { option } from '@lockstep/process/async'
+import { option, type OptionRules } from '@lockstep/process/async'
 import {
   RaftClient,
   type RaftConfig,
@@ -9,10 +9,10 @@ import {
   type StateMachine,
   StoreClient,
   type StoreConfig,
-  storeDefaults,
 } from '../index.ts'
 import { bootstrapOptionsOf, awaitBootstrapDelay } from './bootstrap.ts'
 import { clientOptionsOf, type ConnectRaftOptions, storeProtocol } from './connect-raft.ts'
+import { knownSettings } from './known-settings.ts'
 import { RunningRaft } from './running-raft.ts'
 
 /** Options of `startRaft`. All initial members of a cluster must pass the same `peers`. */
@@ -29,7 +29,9 @@ export interface MachineNodeOptions<Command, Result, State, Query> extends Start
   readonly machine: StateMachine<Command, Result, State, Query>
 }
 
-const rules = {
+const rules: OptionRules<
+  Omit<MachineNodeOptions<never, never, never, never>, keyof EmbeddedOptions | 'config'>
+> = {
   join: option.flag,
   client: option.any,
   machine: option.having('apply'),
@@ -52,7 +54,7 @@ export function startRaft(
 export async function startRaft(
   options: StartRaftOptions & { readonly machine?: StateMachine },
 ): Promise<RunningRaft> {
-  checkEmbedded(options, rules, { ...raftDefaults, ...storeDefaults, quotaBytes: undefined })
+  checkEmbedded(options, rules, knownSettings)
   const { machine } = options
   const { electionTimeoutMaxMs = raftDefaults.electionTimeoutMaxMs } = options.config ?? {}
   const config = { ...options.config, ...bootstrapOptionsOf(options, electionTimeoutMaxMs) }

@@ -1,5 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import { checkOptions, option } from '@lockstep/process/async'
+import type { SettingRules } from '@lockstep/process/internal'
 import { completeConfig, type RaftConfig, type RaftOptions } from '../core/config.ts'
 import { isOfVersion4, type Limits, versionOf } from '../core/limits.ts'
 
@@ -93,6 +94,6 @@ export function storeLimitsOf(given: Partial<StoreLimits>): StoreLimits & Limits
  * @throws {InvalidOptionError} if the settings are invalid.
  */
 export function completeStoreConfig(options: StoreOptions): RaftConfig & StoreConfig & RaftOptions {
-  checkOptions<Pick<StoreLimits, 'quotaBytes'>>(options, { quotaBytes: option.number() })
+  checkOptions<object>(options, { quotaBytes: option.number() } satisfies SettingRules<StoreConfig>)
   return completeConfig(options, storeDefaults)
 }

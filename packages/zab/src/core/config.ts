@@ -1,5 +1,6 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
-import { InvalidOptionError, option, type OptionRules } from '@lockstep/process/async'
+import { InvalidOptionError, option } from '@lockstep/process/async'
+import type { SettingRules } from '@lockstep/process/internal'
 import { withDefaults } from '@lockstep/process/replication'
 import { halfMax } from './zxid.ts'
 
@@ -130,7 +131,7 @@ export const zabDefaults: ZabConfig = {
 }
 
 /** All other settings are flags, or numbers of at least 1. */
-const rules: Partial<OptionRules<ZabOptions>> = {
+const rules: SettingRules<ZabConfig, ZabOptions> = {
   voters: option.required(option.list),
   observers: (ids) => (Array.isArray(ids ?? []) ? undefined : 'an array of names'),
   bootstrap: option.flag,

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { checkEmbedded, embed, type EmbeddedOptions } from '@lockstep/host'
 import { bootstrapOf } from '@lockstep/host/internal'
 import type { NodeId } from '@lockstep/process'
-import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
+import { checkOptions, InvalidOptionError, option, type OptionRules } from '@lockstep/process/async'
 import { clientRules } from '../core/client.ts'
 import { adaptMachine } from '../core/machine-adapter.ts'
 import {
@@ -16,11 +16,10 @@ import {
   ZabClient,
   type ZabClientOptions,
   type ZabConfig,
-  zabDefaults,
   type ZabOptions,
 } from '../index.ts'
 import { treeClientRules } from '../tree/client/options.ts'
-import { treeDefaults } from '../tree/config.ts'
+import { knownSettings } from './known-settings.ts'
 import { RunningZab } from './running-zab.ts'
 
 /** Options of `startZab`. All servers must pass the same `peers`. The default name of an ensemble is `zab`. */
@@ -40,7 +39,9 @@ export interface MachineNodeOptions<Command, Result, Query> extends StartZabOpti
   readonly client?: Omit<ZabClientOptions, 'nodes'>
 }
 
-const rules = { observers: option.any, client: option.any, machine: option.having('apply') }
+const rules: OptionRules<
+  Omit<MachineNodeOptions<never, never, never>, keyof EmbeddedOptions | 'config'>
+> = { observers: option.any, client: option.any, machine: option.having('apply') }
 
 /**
  * Runs one server of an ensemble in this process, with a client that prefers this server: `tree`, or `client`
@@ -58,7 +59,7 @@ export function startZab(
 export async function startZab(
   options: StartZabOptions & { readonly machine?: Machine },
 ): Promise<RunningZab> {
-  checkEmbedded(options, rules, { ...zabDefaults, ...treeDefaults, superDigest: undefined })
+  checkEmbedded(options, rules, knownSettings)
   const { id, peers, machine, config = {} } = options
   const ensemble = { ...config, ...membersOf(options) }
   const clientOptions = { ...options.client, nodes: [...new Set([id, ...Object.keys(peers)])] }

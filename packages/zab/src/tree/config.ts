@@ -1,5 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import { InvalidOptionError } from '@lockstep/process/async'
+import type { SettingRules } from '@lockstep/process/internal'
 import { withDefaults } from '@lockstep/process/replication'
 import { isDigest } from './acl.ts'
 
@@ -56,7 +57,7 @@ export function completeTreeConfig(options: Partial<TreeConfig>): TreeConfig {
       digest === undefined || (typeof digest === 'string' && isDigest(digest))
         ? undefined
         : `the result of digestOf('user:password')`,
-  })
+  } satisfies SettingRules<TreeConfig>)
   const { sessionMinMs, sessionMaxMs } = config
   if (sessionMinMs > sessionMaxMs) {
     throw new InvalidOptionError(

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import {
   checkEmbedded,
   embed,
+  type EmbeddedOptions,
   type Embedding,
   endpointOf,
   type GatewayNode,
@@ -11,20 +12,25 @@ import {
 import { startInDirectory } from '@lockstep/host/internal'
 import { isLoopback } from '@lockstep/host/loopback'
 import type { Milliseconds } from '@lockstep/process'
-import { guarded, InvalidOptionError, option, type OptionRule } from '@lockstep/process/async'
+import {
+  guarded,
+  InvalidOptionError,
+  option,
+  type OptionRule,
+  type OptionRules,
+} from '@lockstep/process/async'
 import { electionTimer } from '../../core/election/elections.ts'
 import { limitsOf } from '../../core/limits.ts'
 import {
-  raftDefaults,
   replicatedStore,
   StoreClient,
-  storeDefaults,
   type StoreContext,
   type StoreNode,
   type StoreOptions,
 } from '../../index.ts'
 import { bootstrapOptionsOf } from '../bootstrap.ts'
 import { clientOptionsOf, storeProtocol } from '../connect-raft.ts'
+import { knownSettings } from '../known-settings.ts'
 import { RunningRaft } from '../running-raft.ts'
 import type { StartRaftOptions } from '../start-raft.ts'
 import { completeStoreConfig, storeLimitsOf } from '../../store/config.ts'
@@ -88,7 +94,7 @@ const urls: OptionRule = (given) => {
     : 'one to eight URLs such as http://127.0.0.1:2379'
 }
 
-const rules = {
+const rules: OptionRules<Omit<StartEtcdOptions, keyof EmbeddedOptions | 'config'>> = {
   join: option.flag,
   client: option.any,
   clientUrls: urls,
@@ -108,7 +114,7 @@ const rules = {
 export async function startEtcd(given: StartEtcdOptions = {}): Promise<RunningEtcd> {
   const { id = 'default', peers = { [id]: '127.0.0.1:0' }, directory = '' } = given
   const options = { ...given, id, peers, directory }
-  checkEmbedded(options, rules, { ...raftDefaults, ...storeDefaults, ...etcdDefaults })
+  checkEmbedded(options, rules, knownSettings)
   checkQuota(given.config?.quotaBytes)
   // A small store runs well in a small container, so the default quota is not refused.
   const why = shortageOf(given.config?.quotaBytes ?? etcdDefaults.quotaBytes)

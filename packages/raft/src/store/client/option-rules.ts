@@ -1,6 +1,9 @@
-import { type OptionRule, option } from '@lockstep/process/async'
+import { type OptionRule, type OptionRules, option } from '@lockstep/process/async'
+import type { ReadOptions } from '../../core/client/call-options.ts'
+import type { WatchOptions } from './watch-poller.ts'
 
-type Rules = Readonly<Record<string, OptionRule>>
+/** A rule for each option, and more for those that the call does not support. */
+type Rules<Options> = OptionRules<Options> & Readonly<Record<string, OptionRule>>
 
 /** Rejects an option that this call does not support. Ignoring it would silently give a wrong result. */
 function unsupported(remedy: string): OptionRule {
@@ -11,7 +14,7 @@ const prefix = unsupported('give the range prefixOf(key) to range, deleteRange o
 const ttl = unsupported('grant a lease, and give it to put')
 
 /** Validation rules for the options of a call that does not pass them on to the store. */
-export const callRules: Rules = {
+export const callRules: Rules<ReadOptions> = {
   signal: option.any,
   timeoutMs: option.number({ min: Number.NEGATIVE_INFINITY }),
   from: option.any,
@@ -26,7 +29,7 @@ export const callRules: Rules = {
 const start = unsupported('the first revision is called fromRevision')
 
 /** Validation rules for the options of a watch. */
-export const watchRules: Rules = {
+export const watchRules: Rules<WatchOptions> = {
   signal: option.any,
   fromRevision: option.any,
   progress: option.flag,

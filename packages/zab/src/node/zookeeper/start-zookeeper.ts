@@ -15,10 +15,9 @@ import {
   option,
   type OptionRules,
 } from '@lockstep/process/async'
-import { zabDefaults } from '../../core/config.ts'
-import { treeDefaults } from '../../tree/config.ts'
 import { treeServer } from '../../tree/server.ts'
 import { treeShapes } from '../../tree/shapes.ts'
+import { knownSettings } from '../known-settings.ts'
 import { RunningZab } from '../running-zab.ts'
 import { membersOf, type StartZabOptions } from '../start-zab.ts'
 import { openClientPort } from './client-port.ts'
@@ -104,11 +103,7 @@ async function startIn(
   // Node would treat an empty address as all interfaces.
   const host = options.host || '127.0.0.1'
   const own = nodeOptionsOf(directory, options)
-  checkEmbedded(
-    own,
-    { observers: option.any },
-    { ...zabDefaults, ...treeDefaults, superDigest: undefined },
-  )
+  checkEmbedded(own, { observers: option.any }, knownSettings)
   const build = treeServer({ ...own.config, ...membersOf(own), tree: { ...own.config } })
   const started = await embed(own, { name: 'zk', shapes: treeShapes }, build)
   const node = new RunningZab(started)
