@@ -12,6 +12,7 @@ import { leadingLesson, originalNamed, splitLink } from '@lockstep/playground/in
 import { isLabFile, loadLab } from '@lockstep/playground/load-lab'
 import { messageOf } from '@lockstep/process/async'
 import { newExperiment, openingScenario } from '@lockstep/sim/internal'
+import { parseJsonText } from './terminal/json-text.ts'
 import { readText } from './terminal/text-file.ts'
 import { UsageError } from './terminal/usage.ts'
 
@@ -98,7 +99,7 @@ async function readData(target: string, known: readonly Lab[]): Promise<unknown>
   }
   const text = await readText(target)
   try {
-    return JSON.parse(text)
+    return parseJsonText(text, target)
   } catch (error) {
     const reason = messageOf(error)
     throw new UsageError(`${target} is not a JSON file: ${reason}`)

@@ -1,6 +1,7 @@
 import { messageOf } from '@lockstep/process/async'
 import { type TxnOp, txnDepthMax } from '@lockstep/raft'
 import * as v from 'valibot'
+import { parseJsonText } from '../terminal/json-text.ts'
 
 const text = v.string('expected a string')
 const flag = v.boolean('expected true or false')
@@ -127,9 +128,9 @@ export function parseTransactionJson(json: string): TxnOp {
 
 function parsed(json: string): unknown {
   try {
-    return JSON.parse(json)
+    return parseJsonText(json, 'The transaction')
   } catch (error) {
     const reason = messageOf(error)
-    throw new Error(`The transaction is not JSON: ${reason}.`, { cause: error })
+    throw new Error(`The transaction is not JSON: ${reason}`, { cause: error })
   }
 }

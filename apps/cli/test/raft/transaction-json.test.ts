@@ -115,7 +115,7 @@ describe('a transaction as JSON', () => {
     depth === 0 ? '{"type":"txn"}' : `{"type":"txn","success":[${nested(depth - 1)}]}`
 
   test.for([
-    ['{"compare": [', /^The transaction is not JSON: .*JSON/],
+    ['{"compare": [', /^The transaction is not JSON: line 1, column 14: /],
     ['{"sucess": []}', /^The transaction cannot be read at sucess: /],
     ['{"success": {}}', /at success: expected a list of steps\.$/],
     ['{"success": [{"type": "eat", "key": "x"}]}', /at success\.0\.type: expected the type range,/],

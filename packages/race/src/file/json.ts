@@ -1,15 +1,38 @@
 /** JSON in which an integer that a number would round, such as a Snowflake ID, is a bigint. */
 import { type Node, type ParseError, parseTree, printParseErrorCode } from 'jsonc-parser'
 
+/** For a file that `JSON.parse` has always read, and that must keep its meaning. */
+export interface JsonOptions {
+  /** Called with the first name that appears twice in an object, whose last value counts. By default it is thrown. */
+  readonly onDuplicate?: (error: SyntaxError) => void
+  /** Whether a large integer is rounded to a number. */
+  readonly roundsIntegers?: boolean
+}
+
+interface Source extends JsonOptions {
+  readonly text: string
+  /** The first member whose name appears twice. */
+  duplicate?: { readonly name: string; readonly offset: number }
+}
+
 /** Parses JSON with comments and trailing commas. Throws a `SyntaxError` that names the line and the column. */
-export function parseJson(text: string): unknown {
+export function parseJson(text: string, options: JsonOptions = {}): unknown {
   const errors: ParseError[] = []
   const root = parseTree(text, errors, { allowTrailingComma: true })
   const [first] = errors
-  if (first === undefined) return root && valueOf(root, text)
-  const code = printParseErrorCode(first.error)
-  const problem = code.replaceAll(/(?<=.)[A-Z]/g, ' $&').toLowerCase()
-  throw errorAt(text, first.offset, problem + hintOf(code, text.charAt(first.offset)))
+  if (first !== undefined) {
+    const code = printParseErrorCode(first.error)
+    const problem = code.replaceAll(/(?<=.)[A-Z]/g, ' $&').toLowerCase()
+    throw errorAt(text, first.offset, problem + hintOf(code, text.charAt(first.offset)))
+  }
+  const source: Source = { ...options, text }
+  const value = root && valueOf(root, source)
+  if (source.duplicate !== undefined) {
+    const error = errorAt(text, source.duplicate.offset, `"${source.duplicate.name}" appears twice`)
+    if (options.onDuplicate === undefined) throw error
+    options.onDuplicate(error)
+  }
+  return value
 }
 
 /** The JSON in a response's body, or undefined. */
@@ -41,21 +64,22 @@ export function isRecord(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-function valueOf(node: Node, text: string): unknown {
+function valueOf(node: Node, source: Source): unknown {
   const { type, children = [], offset, length } = node
-  if (type === 'array') return children.map((child) => valueOf(child, text))
+  if (type === 'array') return children.map((child) => valueOf(child, source))
   if (type === 'object') {
     const members = new Map<string, unknown>()
     for (const member of children) {
       const [key, value] = member.children ?? []
       const name = String(key?.value)
-      if (members.has(name)) throw errorAt(text, member.offset, `"${name}" appears twice`)
-      members.set(name, value && valueOf(value, text))
+      if (members.has(name)) source.duplicate ??= { name, offset: member.offset }
+      members.set(name, value && valueOf(value, source))
     }
     return Object.fromEntries(members)
   }
-  const source = text.slice(offset, offset + length)
-  return /^-?\d+$/.test(source) && !Number.isSafeInteger(node.value) ? BigInt(source) : node.value
+  if (source.roundsIntegers === true) return node.value
+  const digits = source.text.slice(offset, offset + length)
+  return /^-?\d+$/.test(digits) && !Number.isSafeInteger(node.value) ? BigInt(digits) : node.value
 }
 
 function hintOf(code: string, character: string): string {
@@ -67,7 +91,7 @@ function hintOf(code: string, character: string): string {
 }
 
 function errorAt(text: string, offset: number, problem: string): SyntaxError {
-  const lines = text.slice(0, offset).split('\n')
+  const lines = text.slice(0, offset).split(/\r\n?|\n/)
   const column = (lines.at(-1)?.length ?? 0) + 1
   return new SyntaxError(`line ${lines.length}, column ${column}: ${problem}.`)
 }
