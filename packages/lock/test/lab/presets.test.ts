@@ -140,6 +140,23 @@ test('Curator deletes the znode of a failed unlock once it is connected again', 
   expect(verdict.is).toBe('holds')
 })
 
+test("ZooKeeper caps Curator's session timeout of a minute at 20 ticks", async () => {
+  const [tickTime, crashMs] = [250, 3_000]
+  const settings = { store: 'zookeeper', members: 1, tickTime, workMs: 500, healMs: 12_000 }
+  const scenario = withSettings(lockLab, blankScenario(lockLab), settings)
+  const faults = [{ at: crashMs, do: 'crash', node: '@holder' }] as const
+  const { trace } = await run(lockLab, { ...scenario, faults })
+  const grantsMs = [...trace.events()]
+    .filter(({ kind, name }) => kind === 'mark' && name === 'has the first znode')
+    .map(({ at }) => at / 1_000)
+  // The holder crashes at its grant, and the next grant waits for the end of its session.
+  const [crashedMs = 0, nextMs = 0] = grantsMs.filter((atMs) => atMs >= crashMs)
+  const ticks = (nextMs - crashedMs) / tickTime
+  // The timeout counts from the last heartbeat, which is at most a third of it earlier.
+  expect(ticks).toBeGreaterThan(13)
+  expect(ticks).toBeLessThan(22)
+})
+
 test.each([
   { dead: ['sentinel'], failsOver: true },
   { dead: ['sentinel', 'sentinel3'], failsOver: false },

@@ -48,6 +48,12 @@ describe('a run counts as measured', () => {
     })
   })
 
+  test('but not if that fault was skipped', () => {
+    const { basis, real } = basisOf(lab, writeOut(lab, paused()), false)
+    expect(basis.say).toBe('figures.model')
+    expect(real).toBeUndefined()
+  })
+
   test('whatever its seed, the time of its fault and a short pause between requests', () => {
     const [seeds, times, pauses] = [
       [0, 1e6],
