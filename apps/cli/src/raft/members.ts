@@ -1,8 +1,10 @@
 import {
+  type ChangeOptions,
   type Configuration,
   membersOf,
   type MembershipOutcome,
   type MembershipStep,
+  type TryStoreClient,
 } from '@lockstep/raft'
 import type { Command } from 'commander'
 import { memberRows } from '@lockstep/raft/lab'
@@ -35,9 +37,6 @@ export function addMembers(kv: Command): void {
   step('promote', 'Promotes a learner to a voter once it has nearly caught up.')
   step('demote', 'Makes a voter a learner.')
   step('remove', 'Removes a member. Its process keeps running until you stop it.')
-  kvCommand(kv, 'transfer <node>', 'Transfers leadership to a voter.', 'transfer n3').action(
-    transfer,
-  )
 }
 
 async function list(options: KvOptions): Promise<void> {
@@ -53,25 +52,40 @@ async function list(options: KvOptions): Promise<void> {
 
 async function add(id: string, address: string, options: AddOptions): Promise<void> {
   await withStore(options, async (store, { urls }) => {
-    const take = (step: MembershipStep): Promise<MembershipOutcome> =>
-      store.changeMembership({ steps: [step] }, { patienceMs: options.timeout })
-    let outcome: MembershipOutcome = await store.members()
-    if (outcome.type !== 'ok') return report(outcome, urls, options)
-    if (!membersOf(outcome.value).includes(id)) {
-      outcome = await take({ type: 'add-learner', id, address })
-    } else if ((addressesOf(outcome.value, urls)[id] ?? address) !== address) {
+    const members = await store.members()
+    if (members.type !== 'ok') return report(members, urls, options)
+    const isMember = membersOf(members.value).includes(id)
+    if (isMember && (addressesOf(members.value, urls)[id] ?? address) !== address) {
       throw new UsageError(`${id} is a member already, at another address. Remove it first.`)
     }
-    if (outcome.type !== 'ok' || options.learner === true || outcome.value.voters.includes(id)) {
-      return report(outcome, urls, options)
+    const patience = { patienceMs: options.timeout }
+    const added = await ensureMember(store, id, address, patience)
+    if (added.type !== 'ok' || options.learner === true || added.value.voters.includes(id)) {
+      return report(added, urls, options)
     }
-    const promoted = await take({ type: 'promote', id })
+    const promoted = await store.changeMembership({ steps: [{ type: 'promote', id }] }, patience)
     report(promoted, urls, options)
     if (promoted.type === 'ok') return
     printDiagnostic(
       `${id} is a learner. Check that it runs at ${address} with --join, and add it again.`,
     )
   })
+}
+
+/**
+ * Adds a learner, unless the node is a member. The leader's list cannot tell, because it includes a change that is
+ * not committed and may yet be lost. But the leader refuses with `already-a-member` only after the commit.
+ */
+export async function ensureMember(
+  store: TryStoreClient,
+  id: string,
+  address: string,
+  options: ChangeOptions,
+): Promise<MembershipOutcome> {
+  const steps = [{ type: 'add-learner', id, address }] as const
+  const outcome = await store.changeMembership({ steps }, options)
+  const isMember = outcome.type === 'failed' && outcome.code === 'already-a-member'
+  return isMember ? store.members() : outcome
 }
 
 async function changeBy(step: MembershipStep, options: KvOptions): Promise<void> {
@@ -100,17 +114,4 @@ function printMembers(members: Configuration, urls: Peers): void {
 /** The log has the addresses of the members that joined later, and these take precedence. */
 function addressesOf({ addresses }: Configuration, urls: Peers): Peers {
   return { ...urls, ...Object.fromEntries(addresses.map(({ id, address }) => [id, address])) }
-}
-
-async function transfer(to: string, options: KvOptions): Promise<void> {
-  await withStore(options, async (store) => {
-    const began = (await store.transferLeadership(to)).type === 'ok'
-    if (options.json === true) printJson({ type: began ? 'ok' : 'failed', to })
-    else if (began) printLine(`The leader transfers leadership to ${to}.`)
-    else
-      printLine(
-        `No leader answered in time, or ${to} is not a voter, or leads already. See 'member list'.`,
-      )
-    process.exitCode = began ? exit.expected : exit.unexpected
-  })
 }
