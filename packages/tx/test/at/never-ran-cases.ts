@@ -2,6 +2,7 @@
  * The rule of a rollback: each row is as if AT had never run, or the rollback reports `dirty-write` until `resolve`.
  * The expected rows come from a twin table, which has the same triggers and gets only the other writer's statements.
  */
+import { isDeepStrictEqual } from 'node:util'
 import { warnings } from '@lockstep/testing/warnings'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -104,6 +105,8 @@ class Run {
   readonly table: string
   /** The rows of which the other writer has set a column to AT's value, or has found them as AT's change left them. */
   readonly invisible = new Set<number>()
+  /** Each row as it was before AT first changed it. */
+  readonly firstRows = new Map<number, Row>()
   readonly #ownRows = new Map<number, Row>()
   readonly #ownValues = new Map<string, unknown>()
   readonly #ownTimes = new Set<unknown>()
@@ -138,14 +141,14 @@ class Run {
     const after = (await this.rows('', on))[id - 1]
     if (writer === 'at') {
       this.#ownRows.set(id, after)
+      if (!this.firstRows.has(id) && !isDeepStrictEqual(before, after)) this.firstRows.set(id, before)
       if (before?.['at'] !== after?.['at']) this.#ownTimes.add(after?.['at'])
       for (const name of sets.map(columnOf))
         if (before?.[name] !== after?.[name]) this.#ownValues.set(`${id} ${name}`, after?.[name])
       return
     }
     await send(this.#database, on, sqlOn(`${this.table}_twin`))
-    const isAsAt =
-      this.#ownRows.has(id) && JSON.stringify(after) === JSON.stringify(this.#ownRows.get(id))
+    const isAsAt = this.#ownRows.has(id) && isDeepStrictEqual(after, this.#ownRows.get(id))
     const hasOwnValue = sets.some(
       (one) => this.#ownValues.get(`${id} ${columnOf(one)}`) === after?.[columnOf(one)],
     )
@@ -186,11 +189,11 @@ async function check(database: LivingDatabase, run: Run, given: Case, heard: rea
     if (outcome !== 'dirty-write') {
       expect(outcome).toBe('rolled-back')
       const [rows, twins] = [await run.comparable(), await run.comparable('_twin')]
-      for (const [at, row] of rows.entries()) {
-        const isSetBack =
-          heard.length > warned && JSON.stringify(row) === JSON.stringify(firstRow(at + 1))
+      for (const [at, row] of (await run.rows()).entries()) {
+        // A row that has all its old values again counts as restored, with a warning.
+        const isSetBack = heard.length > warned && isDeepStrictEqual(row, run.firstRows.get(at + 1))
         if (!run.invisible.has(at + 1) && !isSetBack)
-          expect(row, 'as if AT had never run').toEqual(twins[at])
+          expect(rows[at], 'as if AT had never run').toEqual(twins[at])
       }
       return
     }
@@ -207,8 +210,6 @@ async function check(database: LivingDatabase, run: Run, given: Case, heard: rea
     await resource().resolve(id, 'keep')
   }
 }
-
-const firstRow = (id: number) => ({ id, n: 10, state: 'new', note: '0', extra: 0, at: 'nobody' })
 
 /** `runs` is the number of seeded cases. */
 export function neverRanHolds(database: LivingDatabase, runs: number): void {
