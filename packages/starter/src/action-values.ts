@@ -1,7 +1,6 @@
 /** Which values each phase of an action gets in TCC and Saga mode. */
 import { warnOnce } from '@lockstep/process/internal'
-import { watchInput } from '@lockstep/tx/internal'
-import { type Copying, copyOf, valueOf } from './stored-copy.ts'
+import { type Copying, copyOf, valueOf, watchInput } from '@lockstep/tx/internal'
 
 /** One argument of one call of an action. */
 interface Argument {

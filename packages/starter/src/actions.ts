@@ -5,7 +5,7 @@ import { LockError, passSqlFence } from '@lockstep/lock'
 import { assert } from '@lockstep/process'
 import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
 import { type Fences, type Mode, type Resource, SagaResource, TccResource } from '@lockstep/tx'
-import { markAsTry, watchInput } from '@lockstep/tx/internal'
+import { copyOf, markAsTry, type StoredCopy, valueOf, watchInput } from '@lockstep/tx/internal'
 import type { Following } from '@lockstep/tx/orm'
 import { argumentOf, copyFor } from './action-values.ts'
 import { asyncVariable } from './async-variable.ts'
@@ -17,7 +17,6 @@ import {
 } from './current-transaction.ts'
 import { databaseResource } from './dialects.ts'
 import { note } from './transaction-scope.ts'
-import { copyOf, type StoredCopy, valueOf } from './stored-copy.ts'
 
 /** The other methods of an action, by their names in the same bean. Each gets the action's arguments. */
 export interface ActionAttributes {

@@ -8,7 +8,7 @@ import { type AnnotatedMethod, Annotation, type MethodCall } from '@lockstep/fra
 import { transactional } from '@lockstep/framework/transactions'
 import { checkOptions, InvalidOptionError, messageOf, option } from '@lockstep/process/async'
 import { type Fences, type Resource, TccResource, TxError } from '@lockstep/tx'
-import { asciiJson, isRowLocked, whenUnlocked } from '@lockstep/tx/internal'
+import { asciiJson, copyOf, isRowLocked, valueOf, whenUnlocked } from '@lockstep/tx/internal'
 import type { Following } from '@lockstep/tx/orm'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
@@ -17,7 +17,6 @@ import { hasActions } from './actions.ts'
 import { currentAction, type CurrentGlobal, currentGlobal } from './current-transaction.ts'
 import type { Claim, EarlierClaim, KeyTable } from './key-table.ts'
 import { note } from './transaction-scope.ts'
-import { copyOf, valueOf } from './stored-copy.ts'
 
 /** The idempotency key of a method. */
 export interface IdempotencyAttributes {

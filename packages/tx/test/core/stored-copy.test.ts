@@ -1,7 +1,7 @@
 import { inspect } from 'node:util'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { copyOf, valueOf } from '../src/stored-copy.ts'
+import { copyOf, valueOf } from '../../src/core/stored-copy.ts'
 
 const afterRestart = (value: unknown) => valueOf(JSON.parse(JSON.stringify(copyOf(value).copy)))
 

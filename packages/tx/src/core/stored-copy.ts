@@ -4,7 +4,7 @@
  * A copy is JSON, with the types that JSON lacks noted beside it. So a replica of 0.3.0, which reads only the JSON, can
  * still end a branch during a rolling upgrade.
  */
-import { TxError } from '@lockstep/tx'
+import { TxError } from './tx-error.ts'
 
 /** A value as the database stores it. JSON's own values have no `type`. */
 export interface StoredCopy {
