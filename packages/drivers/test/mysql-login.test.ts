@@ -18,3 +18,9 @@ test.each([
     isAllowed,
   )
 })
+
+test.each(['?', '?connectionLimit=2&'])("the URL's own choice stands after %s", (before) => {
+  const pool = { config: { connectionConfig: { host: 'localhost' } } }
+  allowKeyRetrievalOnLoopback(pool, `mysql://localhost/shop${before}allowPublicKeyRetrieval=false`)
+  expect(pool.config.connectionConfig).toEqual({ host: 'localhost' })
+})
