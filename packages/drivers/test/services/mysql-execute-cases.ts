@@ -29,6 +29,11 @@ export function executeCases(poolOf: () => Pool): void {
     expect(await rowsOf('select ? as n union select ?', [0.5, 2])).toEqual([{ n: 0.5 }, { n: 2 }])
   })
 
+  test('neighbouring ids stay apart in a place that the scanner does not know, once they are cast', async () => {
+    const sql = 'select cast(id as char) as id from exact where id in (select cast(? as signed))'
+    expect(await rowsOf(sql, [next])).toEqual([{ id: `${next}` }])
+  })
+
   test.for([
     'money - ?',
     '? + money',

@@ -1,6 +1,8 @@
+import { warnings } from '@lockstep/testing/warnings'
 import fc from 'fast-check'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { mysqlDriver, type SqlValue } from '../../src/index.ts'
+import { syntaxOf } from '../../src/sql/parameters/mysql-syntax.ts'
 
 const runs = { seed: 1 }
 
@@ -151,4 +153,45 @@ test('a lookup of NaN runs, with one warning', async () => {
   expect((await sentFor('select ?, ?, coalesce(a, ?) from t', values)).values).toEqual(values)
   expect((await sentFor('update t set a = ?, b = ? where id = ?', values)).values[2]).toBeNull()
   expect(warning).toHaveBeenCalledOnce()
+})
+
+test.for(['&', '|', '^', 'and', 'or', 'xor', 'member of', 'sounds like'])(
+  'a number before %s in an ORDER BY is not a position, so it is the same whatever the columns are',
+  async (operator) => {
+    const sql = `select a from t order by ? ${operator} (flags)`
+    expect(await sentFor(sql, [4])).toEqual({ sql: sql.replace('?', '4 '), values: [] })
+  },
+)
+
+test.for([
+  ['update t join (values row(?, 1)) given (who, n) on who = id set points = n', true],
+  ['select a from t where id in (select ?)', true],
+  ['select a from t where (a, id) in (select a, ? from u)', true],
+  ['select a from t where flags & ~? = 0', true],
+  ['select a from t where id = ? | 1', true],
+  ['select ? >> 22', true],
+  ['select 1 << ?', true],
+  ['set @id = ?', true],
+  ['select a from t where id = ? && a || ? = id', false],
+  ['select a from t where id in (?, ?) or id between ? and ? or id <> ? or ? <= id', false],
+  ['select a from t where (? is null or id = ?) and code like ?', false],
+  ['select ?, ? = id, id = ? from t', false],
+  ['select a from t where id in (select id from u where id = ?)', false],
+  ['select a from t where id in (select cast(? as signed))', false],
+  ['insert into t values (?, ?), (?, ?) on duplicate key update a = ?', false],
+  ['update t set a = ?, b = b + ? where id = ?', false],
+] as const)('the role of a bigint in %s is only a guess: %s', ([sql, expected]) => {
+  expect(syntaxOf(sql).placeholders.some(({ isGuessed }) => isGuessed)).toBe(expected)
+})
+
+test('a bigint beyond 2^53 in an unknown place causes one warning with the remedy', async () => {
+  const heard = warnings()
+  const unknown = 'select a from t where id in (select ?)'
+  for (const value of [2n ** 53n - 1n, 1n - 2n ** 53n, 2 ** 60, `${2n ** 60n}`])
+    await sentFor(unknown, [value])
+  await sentFor('select a from t where id = ?', [2n ** 60n])
+  expect(heard).toEqual([])
+  await sentFor(unknown, [-(2n ** 53n) - 1n])
+  await sentFor('select ? >> 22', [2n ** 60n])
+  expect(heard).toEqual([expect.stringContaining('jdbcType=BIGINT')])
 })

@@ -7,6 +7,7 @@
  * The values stay out of the SQL. No quoted string means the same under every `sql_mode` and character set, a
  * hexadecimal one lacks the connection's collation, and the text protocol cuts a `FLOAT` to six digits.
  */
+import { warnOnce } from '@lockstep/process/internal'
 import { hexLiteral } from '../mysql-formats.ts'
 import type { SqlValue } from '../port.ts'
 import { type Edit, singleComparisons } from './mariadb-lists.ts'
@@ -35,6 +36,10 @@ export interface Bound {
 /** What replaces a placeholder. A literal has no value. */
 type Binding = readonly [sql: string] | readonly [sql: string, value: SqlValue]
 
+/** The server may convert the string to a double, and an id then equals its neighbours. */
+const mayBeRounded =
+  'a bigint beyond 2^53 is sent as a string to a place where the server may round it, and match other rows. Write #{id, jdbcType=BIGINT} or cast(? as signed) there'
+
 export function bind(syntax: Syntax, values: readonly SqlValue[], facts: ServerFacts): Bound {
   const { sql, placeholders } = syntax
   // The server reports the mismatch.
@@ -42,7 +47,9 @@ export function bind(syntax: Syntax, values: readonly SqlValue[], facts: ServerF
   const edits = facts.infersTypes ? [] : singleComparisons(syntax, values)
   const sent = values.flatMap((value, position) => {
     const placeholder = placeholders[position] as Placeholder
-    const { at } = placeholder
+    const { at, isGuessed } = placeholder
+    if (isGuessed && typeof value === 'bigint' && !Number.isSafeInteger(Number(value)))
+      warnOnce(mayBeRounded)
     const [text, ...bound]: Binding = facts.unencodable.has(value)
       ? [` ${hexLiteral(String(value))} `]
       : bindingOf(value, roleOf(placeholder, value, facts))

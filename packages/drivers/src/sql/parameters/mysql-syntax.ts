@@ -40,6 +40,8 @@ export interface Placeholder {
   readonly call?: string
   /** If it is a column's whole value, the SQL of the assigned column, or its position in the inserted row. */
   readonly column?: string | number
+  /** Whether it stands in a place that the scanner does not know, so that its role is only a guess. */
+  readonly isGuessed?: boolean
 }
 
 export interface Syntax {
@@ -80,6 +82,9 @@ const beginsList = words('value values against')
 const writes = words('insert replace update')
 const beginsAssignment = words('set update ,')
 const continuesValue = words('collate is | & ^ + - and or xor')
+const matching = words('like regexp rlike')
+/** `&&` and `||` are logical. */
+const bitOperator = /^(?:[~^]|<<|>>|&(?!&)|\|(?!\|))/
 const numericFunctions = words('abs avg ceil ceiling floor mod round sign sum truncate')
 const choosingFunctions = words('coalesce if ifnull nullif')
 /** The argument of each window function that is a count. */
@@ -104,6 +109,7 @@ export function syntaxOf(sql: string): Syntax {
     return {
       ...place,
       role: role !== 'returned' ? role : column === undefined ? ofColumn : 'alternative',
+      isGuessed: isGuessed(texts, term, role),
       ...(column !== undefined && { column }),
       ...(call && { call: sql.slice(tokens[call.first]?.at, tokens[call.last]?.at) }),
     }
@@ -156,6 +162,17 @@ function roleOf(texts: readonly string[], term: Term): Finding {
   if (!beginsItem.has(before)) return ['other']
   if (outer !== undefined) return roleOfItem(texts, outer, commas)
   return [clause === 'select' || clause === 'returning' ? 'returned' : 'other']
+}
+
+function isGuessed(texts: readonly string[], { first, position }: Term, role: Role): boolean {
+  const [before, after] = [texts[first - 1], texts[first + 1]]
+  // A test for null and a pattern convert nothing to a number.
+  if (role === 'other') return after !== 'is' && !matching.has(before)
+  if (role !== 'compared') return false
+  // These only look compared: an operand of a bit operator, and a column of the subquery of an `IN`.
+  const sides = [`${before}${texts[first - 2]}`, `${after}${texts[first + 2]}`]
+  if (sides.some((side) => bitOperator.test(side))) return true
+  return position.clause === 'select' && beginsItem.has(before) && !comparesPrevious.has(after)
 }
 
 function setsSystemVariable(texts: readonly string[], equals: number): boolean {
