@@ -1,6 +1,7 @@
 import { lstat, readdir, realpath, stat } from 'node:fs/promises'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { checkOptions, endsWithin, option } from '@lockstep/process/async'
+import { warn } from '@lockstep/process/internal'
 import { ComponentScanner, type ModuleTree } from '../decorators/component-scanner.ts'
 import { BeanError } from '../ioc/bean-error.ts'
 import type { BeanDefinition } from '../ioc/definition.ts'
@@ -30,7 +31,13 @@ export async function componentScan(
     isComponent: options.isComponent ?? isModule,
     load,
   })
-  return scanner.doScan(folder instanceof URL ? fileURLToPath(folder) : folder)
+  const path = folder instanceof URL ? fileURLToPath(folder) : folder
+  const found = await scanner.doScan(path)
+  if (found.length === 0)
+    warn(
+      `the scan of ${path} has found no component. In a bundle, whose modules are not files, import the components and list them as beans`,
+    )
+  return found
 }
 
 /** The main module is loaded already, so its import completes immediately unless it awaits this very scan. */

@@ -4,6 +4,7 @@ import { rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { warnings } from '@lockstep/testing/warnings'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { DefaultBeanFactory } from '../../src/ioc/index.ts'
 import { componentScan } from '../../src/node/index.ts'
@@ -71,6 +72,12 @@ test('a folder that is not there, and a module that fails, are not hidden', asyn
   await expect(all).rejects.toThrow('a test must not be imported')
 })
 
+test('a scan that finds nothing, as in a bundle, warns', async () => {
+  const heard = warnings()
+  expect(await componentScan(folder, { isComponent: () => false })).toEqual([])
+  expect(heard).toEqual([expect.stringContaining('In a bundle')])
+})
+
 test('the main module may await a scan of its own folder', () => {
   const own = mkdtempSync(join(tmpdir(), 'lockstep-scan-'))
   onTestFinished(() => rm(own, { recursive: true }))
@@ -80,6 +87,6 @@ test('the main module may await a scan of its own folder', () => {
     main,
     `console.log(await (await import('${node}')).componentScan(import.meta.dirname))`,
   )
-  const args = ['--conditions=@lockstep/source', main]
+  const args = ['--conditions=@lockstep/source', '--no-warnings', main]
   expect(execFileSync(process.execPath, args, { encoding: 'utf8' })).toBe('[]\n')
 })
