@@ -58,8 +58,7 @@ interface BranchContext {
  *
  * `transaction.on` does not wait for its `BEGIN`, so enlisting all participants first overlaps these round trips. A
  * branch may use savepoints and switch roles; it is prepared as the pool's role, after its deferred triggers. One
- * that only notifies counts as a writer. The scan for `COMMIT` also refuses the `END` of `BEGIN ATOMIC`, and can
- * take 1 ms per KB of SQL with comments or several statements, so pass large data as parameters.
+ * that only notifies counts as a writer. The scan for `COMMIT` also refuses the `END` of `BEGIN ATOMIC`.
  */
 export class PostgresResource<Connection extends PostgresConnection = PostgresConnection>
   implements Resource<PostgresSession<Connection>>

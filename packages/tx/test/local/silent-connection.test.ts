@@ -6,7 +6,6 @@ import {
   PostgresLog,
   PostgresResource,
 } from '../../src/index.ts'
-import { statementFinder } from '../../src/local/postgres/statement-kind.ts'
 
 const silent = () => new Promise<never>(() => {})
 const key = { id: 'a/b', evidence: '7' }
@@ -58,7 +57,6 @@ test.each([
   ['a commit of XA in MariaDB', /commit/, ({ mysql }) => onePhase(new MysqlResource(mysql))],
   ['a local commit in MariaDB', /commit/, ({ mysql }) => local(mysql)],
 ])('%s ends on a silent connection, and gives that back', async (_, statement, use) => {
-  await statementFinder()
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const pools = poolsSilentAt(statement)

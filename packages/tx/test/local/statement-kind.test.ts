@@ -1,4 +1,5 @@
 import fc from 'fast-check'
+import { loadModule, scanSync } from 'libpg-query'
 import { expect, test } from 'vitest'
 import { ending } from '../../src/local/postgres/local-transaction.ts'
 import { notifies } from '../../src/local/postgres/notifications.ts'
@@ -35,6 +36,43 @@ test('the end of a transaction is found wherever it stands, but not in a value o
     expect(find(sql, ending)).toBe(first?.words[0])
   })
   fc.assert(property, { numRuns: 1000 })
+})
+
+test("the names are those that PostgreSQL's own scanner finds", async () => {
+  await loadModule()
+  const token = fc.constantFrom(
+    'Select',
+    'e',
+    'x',
+    'a$b$',
+    '_1',
+    '新闻',
+    '"A ""b"""',
+    '$1',
+    '1e5',
+    '1.5',
+    '(',
+    '.',
+    '+',
+    ';',
+    "'a b'",
+    String.raw`E'\' b'`,
+    "x'1f'",
+    "U&'a'",
+    '$$ a $$',
+    '$q$ $$ a $q$',
+    "me'a'",
+  )
+  const property = fc.property(fc.array(fc.tuple(token, gap), { minLength: 1 }), (parts) => {
+    const sql = parts.flat().join('')
+    const expected = scanSync(sql)
+      .tokens.filter(({ tokenName, keywordKind }) => tokenName === 'IDENT' || keywordKind > 0)
+      .map(({ text }) =>
+        text[0] === '"' ? text.slice(1, -1).replaceAll('""', '"') : text.toLowerCase(),
+      )
+    expect(find.names(sql)).toEqual(expected)
+  })
+  fc.assert(property, { numRuns: 1000, seed: 1 })
 })
 
 test('a deep expression hides nothing, and a broken text is left to the database', () => {

@@ -1,5 +1,6 @@
+import { messageOf } from '@lockstep/process/async'
 import { textBytes } from '@lockstep/process/validation'
-import type { Node, SelectStmt } from 'libpg-query'
+import type { Node, ParseResult, SelectStmt } from 'libpg-query'
 import { TxError } from '../../core/tx-error.ts'
 
 /** A table in a statement, with its name as the statement has it. */
@@ -21,6 +22,22 @@ export interface LockingSelect {
 const mayLock = (sql: string): boolean => /\bfor\b/i.test(sql) && /\b(?:update|share)\b/i.test(sql)
 
 /**
+ * Loads PostgreSQL's parser. It is 1.8 MB, so applications without AT do not load it.
+ *
+ * @throws {TxError} `invalid-option` if it is missing, as in a bundle.
+ */
+export async function loadParser(): Promise<(sql: string) => Promise<ParseResult>> {
+  try {
+    const { loadModule, parse } = await import('libpg-query')
+    await loadModule()
+    return parse
+  } catch (cause) {
+    const text = `AT in PostgreSQL needs the package libpg-query, which reads a WebAssembly file from its own folder. In a bundler, mark libpg-query as external, and install it beside the bundle. Loading it failed: ${messageOf(cause)}`
+    throw new TxError('invalid-option', text, { cause })
+  }
+}
+
+/**
  * Finds out whether a statement reads rows and locks them. A statement that writes needs no check: the
  * triggers see each row.
  *
@@ -28,8 +45,7 @@ const mayLock = (sql: string): boolean => /\bfor\b/i.test(sql) && /\b(?:update|s
  */
 export async function lockingSelectIn(sql: string): Promise<LockingSelect | undefined> {
   if (!mayLock(sql)) return undefined
-  // PostgreSQL's parser is 1.8 MB, so it is loaded lazily. Applications with other databases do not need it.
-  const { parse } = await import('libpg-query')
+  const parse = await loadParser()
   // The database rejects whatever the parser rejects, with its own error.
   const { stmts = [] } = await parse(sql).catch(() => ({ stmts: [] }))
   const selects = stmts.flatMap(({ stmt }) =>

@@ -27,6 +27,7 @@ import { withRemedy } from '../undo.ts'
 import { disableTables } from './disable.ts'
 import { enableTables } from './enable.ts'
 import { fittedRecordsOf } from './fitted-records.ts'
+import { loadParser } from './locking-select.ts'
 import { PostgresAtBranch, savepoint } from './postgres-at-branch.ts'
 import { PostgresUndo } from './postgres-undo.ts'
 import { imageSettings, triggerName } from './schema.ts'
@@ -93,6 +94,11 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     tables: readonly string[],
   ): Promise<void> {
     await disableTables(statementsOn(database), tables)
+  }
+
+  /** @throws {TxError} `invalid-option` with the remedy, if a bundle lacks PostgreSQL's parser. */
+  async check(): Promise<void> {
+    await loadParser()
   }
 
   async begin(branch: BranchOptions): Promise<Branch<PostgresSession<Connection>>> {

@@ -1,5 +1,5 @@
+import { inferRules, SqlLexer, sqlNameCharacter } from '@lockstep/process/internal'
 import { textBytes } from '@lockstep/process/validation'
-import type { ScanToken } from 'libpg-query'
 import { asciiLowercase } from '../ascii-lowercase.ts'
 
 /** A class of statements, recognized by their first word. */
@@ -21,48 +21,47 @@ export interface FindStatement {
 /** A comment, or a semicolon that more text follows. Any other SQL is one bare statement. */
 const needsScanner = /--|\/\*|;\s*\S/
 
-/** The library writes broken JSON for a token that has one of these. */
-const controls = /(?![\n\r])\p{Cc}/gu
+/** A word, or a number or parameter, which may contain letters. */
+const words = new RegExp(`${sqlNameCharacter}+`, 'g')
+/** What announces the kind of a string, as in `E'…'`, or of a name. */
+const quotePrefix = new RegExp(`(?<!${sqlNameCharacter})(?:[benx]'|u&['"])$`, 'i')
 
-let loading: Promise<FindStatement> | undefined
-
-/** Loads the scanner of PostgreSQL, once. Its parser would run out of stack on a deep expression. */
+/** The scan uses no parser, so a bundle needs no WebAssembly file for it. */
 export function statementFinder(): Promise<FindStatement> {
-  return (loading ??= load())
+  return Promise.resolve(Object.assign(findStatement, { names: namesIn }))
 }
 
-async function load(): Promise<FindStatement> {
-  const { loadModule, scanSync } = await import('libpg-query')
-  await loadModule()
-  const tokensIn = (sql: string): readonly ScanToken[] | undefined => {
-    try {
-      return scanSync(sql.replace(controls, ' ')).tokens
-    } catch {
-      // The database rejects whatever the scanner rejects, with its own error.
-      return undefined
-    }
+function findStatement(sql: string, { word, unless }: StatementKind): string | undefined {
+  if (!word.test(sql)) return undefined
+  const statements = needsScanner.test(sql)
+    ? Array.from(partsOf(sql), ({ code }) => code)
+        .join(' ')
+        .split(';')
+    : [sql]
+  for (const statement of statements.map((one) => one.trimStart())) {
+    const found = word.exec(statement)
+    if (found?.index === 0 && !unless.test(statement)) return found[0]
   }
-  const statementsIn = (sql: string): readonly string[] =>
-    (needsScanner.test(sql) ? tokensIn(sql)?.map(outlineOf).join('').split(';') : undefined) ?? [
-      sql,
-    ]
-  const find = (sql: string, { word, unless }: StatementKind): string | undefined => {
-    if (!word.test(sql)) return undefined
-    for (const statement of statementsIn(sql).map((one) => one.trimStart())) {
-      const found = word.exec(statement)
-      if (found?.index === 0 && !unless.test(statement)) return found[0]
-    }
-    return undefined
-  }
-  return Object.assign(find, {
-    names: (sql: string) => tokensIn(sql)?.flatMap(nameOf).map(truncated) ?? [],
+  return undefined
+}
+
+function namesIn(sql: string): readonly string[] {
+  const names = [...partsOf(sql)].flatMap(({ code, span }) => {
+    const plain = (code + span.charAt(0)).replace(quotePrefix, '').match(words) ?? []
+    const quoted = span.startsWith('"') ? [span.slice(1, -1).replaceAll('""', '"')] : []
+    return [...plain.filter((one) => !/^[\d$]/.test(one)).map(asciiLowercase), ...quoted]
   })
+  return names.map(truncated)
 }
 
-function nameOf({ text, tokenName, keywordKind }: ScanToken): readonly string[] {
-  if (tokenName !== 'IDENT' && keywordKind === 0) return []
-  if (text.startsWith('"')) return [text.slice(1, -1).replaceAll('""', '"')]
-  return [asciiLowercase(text)]
+/** Each stretch of plain code, with the comment or the quoted text that follows it. */
+function* partsOf(sql: string): Iterable<{ readonly code: string; readonly span: string }> {
+  const lexer = new SqlLexer(sql, inferRules(sql, 'postgres'))
+  for (let at = 0; at < sql.length; ) {
+    const { start, end } = lexer.nextSpan(at) ?? { start: sql.length, end: sql.length }
+    yield { code: sql.slice(at, start), span: sql.slice(start, end) }
+    at = end
+  }
 }
 
 /** The server cuts a longer name after its last whole character. */
@@ -72,10 +71,4 @@ function truncated(name: string): string {
   const characters = Array.from(name.slice(0, nameBytesMax + 1))
   while (textBytes(characters.join('')) > nameBytesMax) characters.pop()
   return characters.join('')
-}
-
-/** Keeps keywords and semicolons. Every identifier, literal and operator becomes the same word. */
-function outlineOf({ text, tokenName, keywordKind }: ScanToken): string {
-  if (tokenName.endsWith('_COMMENT')) return ''
-  return keywordKind > 0 || text === ';' ? `${text} ` : 'other '
 }
