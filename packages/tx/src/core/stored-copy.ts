@@ -1,8 +1,8 @@
 /**
  * Copies of arguments and results that survive a restart.
  *
- * A copy is JSON, with the types that JSON lacks noted beside it. So a replica of 0.3.0, which reads only the JSON, can
- * still end a branch during a rolling upgrade.
+ * A copy is JSON, with the types that JSON lacks noted beside it. So a replica of an earlier release, which reads only the
+ * JSON, can still end a branch or a saga during a rolling upgrade. No value of the application can pass for a type.
  */
 import { TxError } from './tx-error.ts'
 
@@ -12,7 +12,8 @@ export interface StoredCopy {
   readonly type?: Type
 }
 
-interface Type {
+/** What JSON does not tell about a value. */
+export interface Type {
   readonly is: keyof typeof revivers
   /** The types of those fields or items that have one. */
   readonly parts?: Readonly<Record<string, Type>>
@@ -27,10 +28,20 @@ export interface Copying {
   readonly classes: ReadonlySet<string>
   /** Whether the value has functions or symbols, which are left out. */
   readonly hasFunctions: boolean
+  /** Those of the classes whose copies can give another result without an error, as in a comparison. */
+  readonly misleading: ReadonlySet<string>
 }
 
-interface Progress {
+interface CopyOptions {
+  /** Whether an instance becomes a plain object with its own fields, so that none of its getters runs. */
+  readonly isPlain?: boolean
+  /** Whether the value consists of copies that were within the limits. */
+  readonly isChecked?: boolean
+}
+
+interface Progress extends CopyOptions {
   readonly classes: Set<string>
+  readonly misleading: Set<string>
   hasFunctions: boolean
   values: number
   /** The objects around the current value. */
@@ -46,20 +57,24 @@ const gettersMax = 2
 const valuesMax = 1 << 19
 
 /** @throws {TxError} `invalid-option` for a cycle, or an object whose state is hidden. */
-export function copyOf(value: unknown): Copying {
+export function copyOf(value: unknown, options: CopyOptions = {}): Copying {
   const progress: Progress = {
+    ...options,
     classes: new Set(),
+    misleading: new Set(),
     hasFunctions: false,
     values: 0,
     path: [],
     getters: 0,
   }
   const copy = encode(value, progress)
-  return { copy, classes: progress.classes, hasFunctions: progress.hasFunctions }
+  const { classes, hasFunctions, misleading } = progress
+  return { copy, classes, hasFunctions, misleading }
 }
 
 function encode(value: unknown, progress: Progress): StoredCopy {
-  if (++progress.values > valuesMax || progress.path.length > depthMax) throw refusal('too large')
+  const isLarge = ++progress.values > valuesMax || progress.path.length > depthMax
+  if (isLarge && !progress.isChecked) throw refusal('too large')
   const typed = (is: Type['is'], json?: unknown): StoredCopy => ({ value: json, type: { is } })
   if (value === undefined) return typed('undefined')
   if (typeof value === 'bigint') return typed('bigint', String(value))
@@ -93,11 +108,15 @@ function encodeObject(object: object, progress: Progress): StoredCopy {
   const name = prototypes[0]?.constructor.name ?? 'Object'
   if ('toJSON' in object && typeof object.toJSON === 'function') {
     progress.classes.add(name)
+    progress.misleading.add(name)
     return part(object.toJSON())
   }
-  const members = prototypes
+  const inherited = prototypes
     .flatMap((one) => Object.entries(Object.getOwnPropertyDescriptors(one)))
     .filter(([key]) => key !== 'constructor' && !Object.hasOwn(object, key))
+  if (inherited.some(([key, one]) => 'get' in one || key === 'valueOf' || key === 'toString'))
+    progress.misleading.add(name)
+  const members = progress.isPlain ? [] : inherited
   const methods = members.filter(([, one]) => typeof one.value === 'function').map(([key]) => key)
   const getters = members.map(([key]) => key).filter((key) => !methods.includes(key))
   const fields = Object.entries(object).map(([key, one]) => [key, part(one)] as const)
@@ -165,7 +184,7 @@ const revivers: Readonly<
   date: (text: string | null) => new Date(text ?? Number.NaN),
   bytes: (bytes: number[]) => Uint8Array.from(bytes),
   buffer: ({ data }: { data: number[] }) =>
-    (Reflect.get(globalThis, 'Buffer') as typeof Uint8Array).from(data),
+    (Reflect.get(globalThis, 'Buffer') as { from(bytes: number[]): Uint8Array }).from(data),
   map: (entries: [unknown, unknown][]) => new Map(entries),
   set: (items: unknown[]) => new Set(items),
 }

@@ -1,9 +1,10 @@
 import type { Milliseconds } from '@lockstep/process'
 import { warnOfMisspelling } from '@lockstep/process/internal'
 import { blockingGlobalAccess } from '../core/current.ts'
-import { asStored } from '../core/stored-value.ts'
+import { asRestored } from '../core/typed-values.ts'
 import type { Fences } from '../tcc/fence.ts'
 import { isSagaKey } from '../tcc/saga-keys.ts'
+import { restoredCall, storedCall } from '../tcc/tried-call.ts'
 import { TxError } from '../core/tx-error.ts'
 import { inBarrierScope } from './barrier-scope.ts'
 
@@ -78,9 +79,9 @@ export class Barrier<Session> {
       if (state === 'cancelled')
         throw new TxError('suspended', `${key} was compensated before it arrived (suspension)`)
       const [done] = calls
-      if (done !== undefined) return { value: done.result as Result }
-      const result = asStored(await blockingGlobalAccess('a Barrier', () => work(session)))
-      const call = { action: 'step', input: sagaKey ?? null, result }
+      if (done !== undefined) return { value: restoredCall(done).result as Result }
+      const result = asRestored(await blockingGlobalAccess('a Barrier', () => work(session)))
+      const call = storedCall('step', sagaKey ?? null, result)
       return { value: result as Result, fence: { state: 'confirmed', calls: [call] } }
     })
   }
@@ -96,7 +97,7 @@ export class Barrier<Session> {
     await inBarrierScope(this.#fences, timeoutMs, () =>
       this.#fences.change(key, timeoutMs, async (session, { state, calls }) => {
         if (state === 'cancelled') return { value: undefined }
-        for (const { result } of calls)
+        for (const { result } of calls.map(restoredCall))
           await blockingGlobalAccess('a Barrier', () => work(session, result as never))
         return { value: undefined, fence: { state: 'cancelled', calls } }
       }),

@@ -17,7 +17,7 @@ export interface SagaCall<Input, Results> {
   readonly signal: AbortSignal
 }
 
-/** A saga step: an action and its compensation. Input and results are stored as JSON. */
+/** A saga step: an action and its compensation. Input and results are stored, and keep their types. */
 export interface SagaStep<Input, Results, Result, After extends string> {
   /** The steps that must be done before. Default: all steps that were added so far. */
   readonly after?: readonly After[]
@@ -27,7 +27,8 @@ export interface SagaStep<Input, Results, Result, After extends string> {
   run(call: SagaCall<Input, Results>): Promise<Result>
   /**
    * Compensates the change, and is retried until it succeeds. Without a result, it is unknown whether `run`
-   * had an effect: `run` may even arrive later, and must then have none.
+   * had an effect: `run` may even arrive later, and must then have none. So if `run` has returned `undefined`, the
+   * result here is `null`.
    */
   undo?(call: SagaCall<Input, Results>, result: Result | undefined): Promise<unknown>
 }

@@ -3,6 +3,7 @@ import { LockstepError, messageOf } from '@lockstep/process/async'
 import { entriesOf } from '@lockstep/process/internal'
 import * as v from 'valibot'
 import { readStored } from '../core/stored-value.ts'
+import { joinTypes, splitTypes, type Types, typesSchema } from '../core/typed-values.ts'
 import type { RecordStore } from '../log/recorded-decisions.ts'
 import { transactionOver } from '../core/tx-error.ts'
 
@@ -30,9 +31,16 @@ export interface LoggedSaga extends UnfinishedSaga {
   readonly inFlight?: readonly string[]
 }
 
+/** An unfinished saga in a snapshot. Its input and its results are JSON. */
+interface SavedSaga extends LoggedSaga {
+  readonly types?: Types
+  readonly resultTypes?: Types
+}
+
 /**
  * One record of the log of the sagas. A step begins only after a durable record has it among `next`, so
- * the log knows what may need compensation even if the definition changes.
+ * the log knows what may need compensation even if the definition changes. A store gets an input or a result as JSON,
+ * and must keep the `types` beside it.
  */
 export type SagaRecord =
   | {
@@ -40,6 +48,7 @@ export type SagaRecord =
       readonly id: string
       readonly saga: string
       readonly input: unknown
+      readonly types?: Types
       readonly timeoutMs?: Milliseconds
       readonly next?: readonly string[]
     }
@@ -48,6 +57,7 @@ export type SagaRecord =
       readonly id: string
       readonly step: string
       readonly result: unknown
+      readonly types?: Types
       readonly next?: readonly string[]
     }
   | { readonly type: 'resumed'; readonly id: string; readonly next: readonly string[] }
@@ -70,12 +80,14 @@ export interface SagaStore extends RecordStore<SagaRecord, readonly UnfinishedSa
 }
 
 const names = v.array(v.string())
+const optionalTypes = v.exactOptional(typesSchema)
 const record: v.GenericSchema<SagaRecord> = v.variant('type', [
   v.strictObject({
     type: v.literal('begun'),
     id: v.string(),
     saga: v.string(),
     input: v.unknown(),
+    types: optionalTypes,
     timeoutMs: v.exactOptional(v.number()),
     next: v.exactOptional(names),
   }),
@@ -84,6 +96,7 @@ const record: v.GenericSchema<SagaRecord> = v.variant('type', [
     id: v.string(),
     step: v.string(),
     result: v.unknown(),
+    types: optionalTypes,
     next: v.exactOptional(names),
   }),
   v.strictObject({ type: v.literal('resumed'), id: v.string(), next: names }),
@@ -91,13 +104,15 @@ const record: v.GenericSchema<SagaRecord> = v.variant('type', [
   v.strictObject({ type: v.literal('undone'), id: v.string(), step: v.string() }),
   v.strictObject({ type: v.literal('ended'), id: v.string() }),
 ])
-const snapshot: v.GenericSchema<readonly LoggedSaga[]> = v.array(
+const snapshot: v.GenericSchema<readonly SavedSaga[]> = v.array(
   v.strictObject({
     id: v.string(),
     saga: v.string(),
     input: v.unknown(),
     // `v.record` would drop the result of a step called 'prototype'.
     results: v.custom<UnfinishedSaga['results']>((one) => typeof one === 'object' && one !== null),
+    types: optionalTypes,
+    resultTypes: optionalTypes,
     timeoutMs: v.exactOptional(v.number()),
     inFlight: v.exactOptional(names),
     undoing: v.exactOptional(v.strictObject({ why: v.string(), left: names })),
@@ -127,8 +142,12 @@ export class SagaLog {
   constructor(store: SagaStore) {
     this.#store = store
     const { snapshot: saved = [] } = store.saved
-    for (const saga of read(snapshot, saved)) this.#sagas.set(saga.id, saga)
-    for (const entry of entriesOf(store.saved)) this.#apply(read(record, entry))
+    for (const { types, resultTypes, results, ...saga } of read(snapshot, saved))
+      this.#sagas.set(saga.id, {
+        ...joinTypes(saga, types),
+        results: joinTypes(results, resultTypes),
+      })
+    for (const entry of entriesOf(store.saved)) this.#apply(restoredRecord(read(record, entry)))
   }
 
   get sagas(): readonly LoggedSaga[] {
@@ -158,10 +177,10 @@ export class SagaLog {
   async write(one: SagaRecord): Promise<void> {
     if (one.type !== 'begun') assertFollows(this.#sagas.get(one.id), one)
     this.#apply(one)
-    const written = this.#store.append(one)
+    const written = this.#store.append(storedRecord(one))
     if (this.#records >= Math.max(compactAfter, 4 * this.#sagas.size)) {
       this.#records = 0
-      this.#store.compact(this.sagas)
+      this.#store.compact(this.sagas.map(savedSaga))
     }
     try {
       await written
@@ -232,6 +251,26 @@ export function applyRecord(
     default:
       return unreachable(one)
   }
+}
+
+function storedRecord(one: SagaRecord): SagaRecord {
+  if (one.type !== 'begun' && one.type !== 'done') return one
+  const [json, beside] = splitTypes(
+    one.type === 'begun' ? { input: one.input } : { result: one.result },
+  )
+  return { ...one, ...json, ...beside }
+}
+
+function restoredRecord(one: SagaRecord): SagaRecord {
+  if (one.type !== 'begun' && one.type !== 'done') return one
+  const { types, ...json } = one
+  return joinTypes(json, types)
+}
+
+function savedSaga(saga: LoggedSaga): SavedSaga {
+  const [input, beside] = splitTypes({ input: saga.input })
+  const [results, { types }] = splitTypes(saga.results)
+  return { ...saga, ...input, ...beside, results, ...(types && { resultTypes: types }) }
 }
 
 function read<Value>(schema: v.GenericSchema<Value>, input: unknown): Value {

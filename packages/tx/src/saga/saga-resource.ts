@@ -6,7 +6,7 @@ import { TccResource } from '../tcc/tcc-resource.ts'
 
 /**
  * An action that commits immediately, and its compensation. Each function runs in a local transaction. Input
- * and result are stored as JSON.
+ * and result are stored, and keep their types.
  */
 export interface SagaAction<Session, Input, Result> {
   /** Makes the change. If it throws, nothing was changed, and all participants are rolled back. */

@@ -8,7 +8,7 @@ import {
 } from '@lockstep/process'
 import { backoffMs, type BackoffOptions, messageOf } from '@lockstep/process/async'
 import { jitterOf } from '../core/jitter.ts'
-import { asStored } from '../core/stored-value.ts'
+import { asRestored } from '../core/typed-values.ts'
 import { watchInput } from '../core/watched-input.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
 import type { PlannedStep, StepCall } from './planned-step.ts'
@@ -174,7 +174,7 @@ export class SagaRun {
     const { log, observer } = this.#context
     let result: unknown
     try {
-      result = asStored(returned)
+      result = asRestored(returned)
     } catch (error) {
       this.#unstored.set(step, returned)
       observer.failed(this.#id, step, error, false)
@@ -195,8 +195,9 @@ export class SagaRun {
       closing.addEventListener('abort', stop)
       try {
         const { results } = log.saga(this.#id)
+        // `undefined` would tell the compensation that the step may not have run.
         const result = Object.hasOwn(results, step.name)
-          ? results[step.name]
+          ? (results[step.name] ?? null)
           : this.#unstored.get(step.name)
         await traced(tracer, 'undo', { step: step.name }, async () =>
           step.undo?.(this.#callOf(step, stopped), result),

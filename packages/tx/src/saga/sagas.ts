@@ -21,12 +21,12 @@ import { tracerRule, warnOfMisspelling, withoutTransactions } from '@lockstep/pr
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import { clockRule, anyDuration, checkTxOptions } from '../core/options.ts'
 import { checkStoreId, ownSagaIn, sagaId, type SagaIssuer } from '../core/saga-id.ts'
-import { asStored } from '../core/stored-value.ts'
 import { kindOf } from '../core/failure-kind.ts'
 import { deadlineOf, invalidTimeoutError } from '../core/timeout.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
 import { checkCoordinatorName } from '../core/transaction-id.ts'
 import { brokenStore, TxError } from '../core/tx-error.ts'
+import { asRestored } from '../core/typed-values.ts'
 import type { Saga } from './definition.ts'
 import type { SagaObserver } from './observer.ts'
 import type { PlannedStep } from './planned-step.ts'
@@ -186,7 +186,7 @@ export class Sagas {
       type: 'begun',
       id,
       saga: saga.name,
-      input: asStored(input),
+      input: asRestored(input),
       next: rules.ready(saga.steps, new Set()),
       ...(timeoutMs !== undefined && { timeoutMs }),
     })

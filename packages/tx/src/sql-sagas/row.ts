@@ -4,6 +4,7 @@ import type { Milliseconds } from '@lockstep/process'
 import * as v from 'valibot'
 import { readStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
+import { restoredInbox, restoredOrigin, restoredProgress } from './typed-columns.ts'
 
 /** A `waiting` saga has no owner, and is claimed when it is due. */
 export const storedStates = ['running', 'waiting', 'compensating', 'done', 'undone'] as const
@@ -133,13 +134,13 @@ const row = v.object({
   id: v.pipe(v.string(), v.transform(idOf)),
   run: v.string(),
   plan: v.string(),
-  origin: json(origin),
+  origin: v.pipe(json(origin), v.transform(restoredOrigin)),
   state: v.picklist(storedStates),
   due: count,
-  progress: json(progress),
+  progress: v.pipe(json(progress), v.transform(restoredProgress)),
   owner: v.string(),
   version: count,
-  inbox: json(inbox),
+  inbox: v.pipe(json(inbox), v.transform(restoredInbox)),
   pokes: count,
 })
 

@@ -5,10 +5,10 @@
 import type { TextRow } from '@lockstep/drivers'
 import type { InterruptibleClock, Milliseconds } from '@lockstep/process'
 import { Batcher } from '../core/batcher.ts'
-import { asciiJson } from '../core/stored-value.ts'
 import { parkedDue } from './crashes.ts'
 import { idOf, type Inbox, readRow, type SagaRow, type StoredState, storedId } from './row.ts'
 import { listOf, type Statements } from './statements.ts'
+import { inboxText, originText, progressText } from './typed-columns.ts'
 
 /** A filter for listing sagas. */
 export interface Filter {
@@ -81,8 +81,8 @@ export class SagaTable {
     const values = {
       ...valuesOf(row),
       plan: row.plan,
-      origin: asciiJson(row.origin),
-      inbox: asciiJson(row.inbox),
+      origin: originText(row.origin),
+      inbox: inboxText(row.inbox),
     }
     if (this.#batchers === undefined) {
       const names = Object.keys(values)
@@ -121,7 +121,7 @@ export class SagaTable {
   updateInbox(row: SagaRow, inbox: Inbox): Promise<boolean> {
     const sql = `update lockstep_saga set inbox = ?, pokes = pokes + 1, due = 0
       where app = ? and id = ? and run = ? and pokes = ? and state not in ('done', 'undone'${row.progress.undoing === undefined ? ", 'compensating'" : ''})`
-    return this.#changes(sql, [asciiJson(inbox), ...this.#keyOf(row), row.pokes])
+    return this.#changes(sql, [inboxText(inbox), ...this.#keyOf(row), row.pokes])
   }
 
   /** Replaces a saga that was compensated. Returns false if that one has changed. */
@@ -132,8 +132,8 @@ export class SagaTable {
     return this.#changes(sql, [
       run,
       state,
-      asciiJson(progress),
-      asciiJson(inbox),
+      progressText(progress),
+      inboxText(inbox),
       ...this.#keyOf(old),
     ])
   }
@@ -228,7 +228,7 @@ function valuesOf({ id, run, state, due, progress, owner, version, pokes }: Saga
     run,
     state,
     due: Math.ceil(due),
-    progress: asciiJson(progress),
+    progress: progressText(progress),
     owner,
     version,
     pokes,

@@ -18,9 +18,9 @@ import { Wakeup, warnOfMisspelling } from '@lockstep/process/internal'
 import { randomId } from '../core/jitter.ts'
 import { checkTxOptions } from '../core/options.ts'
 import { ownSagaIn, sagaId, type SagaIssuer } from '../core/saga-id.ts'
-import { asStored } from '../core/stored-value.ts'
 import { checkCoordinatorName } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
+import { asRestored } from '../core/typed-values.ts'
 import type { Saga } from '../saga/definition.ts'
 import { soundSagaRules } from '../saga/rules.ts'
 import type { Finished } from '../saga/sagas.ts'
@@ -224,12 +224,12 @@ export class SqlSagas {
   /**
    * Sends a value to the step `waitFor(name)` of a saga, now or when it is reached. Returns false if the saga
    * has ended, is cancelled, has timed out or compensates, or has this signal already: the first value
-   * counts.
+   * counts. A signal without a value arrives as `null`.
    *
    * @throws {TxError} `no-such-transaction`, or `invalid-option` if the saga has no such step.
    */
   async signal(id: string, name: string, value?: unknown): Promise<boolean> {
-    const stored = asStored(value)
+    const stored = asRestored(value ?? null)
     return await this.#updateInbox(id, ({ inbox, origin, progress }) => {
       if (!origin.signals.includes(name)) {
         const text = `'${origin.saga}' waits for no signal '${name}'; it has: ${origin.signals.join(', ') || 'none'}`
@@ -325,7 +325,7 @@ export class SqlSagas {
       saga: saga.name,
       steps,
       signals,
-      input: asStored(input),
+      input: asRestored(input),
       ...(timeoutMs && { timeoutMs }),
     }
     return this.#unowned(id, hash, origin)

@@ -4,8 +4,8 @@ import type { AbortSignal } from '@lockstep/process'
  * A TCC action: it reserves a resource, and then uses or releases it. Each function runs in a local
  * transaction, and reads and writes business data by the session.
  *
- * Input and result are stored as JSON, and come back as JSON: a `Date` becomes a string. `try` gets its input
- * in the same form.
+ * Input and result are stored, and keep their types, such as `Date` and `bigint`. An instance of another class becomes
+ * plain data. `try` gets its input in the same form.
  */
 export interface TccAction<Session, Input, Result> {
   /**

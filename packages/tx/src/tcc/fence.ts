@@ -1,5 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { BranchEnd } from '../core/resource.ts'
+import type { Types } from '../core/typed-values.ts'
 
 /** A call of an action whose try has committed. `cancel` and `confirm` get the same input. */
 export interface TriedCall {
@@ -7,6 +8,8 @@ export interface TriedCall {
   readonly input: unknown
   /** The try's result. */
   readonly result: unknown
+  /** The input and the result are JSON. This says which of their parts are dates, bigints or the like. */
+  readonly types?: Types
 }
 
 /**

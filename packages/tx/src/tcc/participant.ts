@@ -11,12 +11,13 @@
 import type { AbortSignal, Milliseconds } from '@lockstep/process'
 import { withoutTransactions } from '@lockstep/process/internal'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
-import { asStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
+import { asRestored } from '../core/typed-values.ts'
 import { watchInput } from '../core/watched-input.ts'
 import type { AnyAction, TccActions } from './action.ts'
 import type { Fence, FenceChange, Fences, TriedCall } from './fence.ts'
 import { soundTccRules, type TccRules } from './rules.ts'
+import { restoredCall, storedCall } from './tried-call.ts'
 
 /** A try request. */
 export interface Try {
@@ -60,18 +61,18 @@ export class TccParticipant<Session> {
     signal?: AbortSignal,
   ): Promise<unknown> {
     const action = this.#action(request.action)
-    const given = asStored(request.input)
+    const given = asRestored(request.input)
     return await this.#fences.change(branch, timeoutMs, async (session, fence) => {
       const handling = this.#rules.onTry(fence, request.number)
       if (handling === 'refuse') {
         const text = `a try of '${request.action}' arrived too late (suspension): ${branch} is ${fence.state}`
         throw new TxError('suspended', text)
       }
-      if (handling === 'repeat') return { value: fence.calls[request.number - 1]?.result }
+      const first = fence.calls[request.number - 1]
+      if (handling === 'repeat') return { value: first && restoredCall(first).result }
       const restored = watchInput(request.action, given)
-      const result = asStored(await action.try(session, given as never, signal))
-      const input = restored()
-      const calls = [...fence.calls, { action: request.action, input, result }]
+      const result = asRestored(await action.try(session, given as never, signal))
+      const calls = [...fence.calls, storedCall(request.action, restored(), result)]
       checkLength(calls)
       return { value: result, fence: { state: fence.state, calls } }
     })
@@ -81,7 +82,7 @@ export class TccParticipant<Session> {
   confirm(branch: string): Promise<Fence['state']> {
     return this.#end(branch, async (session, fence) => {
       if (this.#rules.onConfirm(fence) !== 'run') return { value: fence.state }
-      for (const { action, input, result } of fence.calls)
+      for (const { action, input, result } of fence.calls.map(restoredCall))
         await this.#action(action).confirm(session, input as never, result as never)
       return { value: 'confirmed', fence: { ...fence, state: 'confirmed' } }
     })
@@ -91,7 +92,7 @@ export class TccParticipant<Session> {
   cancel(branch: string): Promise<Fence['state']> {
     return this.#end(branch, async (session, fence) => {
       if (this.#rules.onCancel(fence) !== 'run') return { value: fence.state }
-      for (const { action, input, result } of fence.calls.toReversed())
+      for (const { action, input, result } of fence.calls.map(restoredCall).toReversed())
         await this.#action(action).cancel(session, input as never, result as never)
       return { value: 'cancelled', fence: { ...fence, state: 'cancelled' } }
     })
@@ -117,7 +118,7 @@ export class TccParticipant<Session> {
 }
 
 function checkLength(calls: readonly TriedCall[]): void {
-  const { length } = JSON.stringify(calls)
+  const { length } = JSON.stringify(calls.map((call) => ({ ...call, types: undefined })))
   if (length <= callsLengthMax) return
   const text = `the inputs and results of one branch have ${length} characters, and may have ${callsLengthMax}`
   throw new TxError('invalid-option', text)

@@ -5,7 +5,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import * as v from 'valibot'
 import { checkTxOptions } from '../core/options.ts'
 import { resourceDrivers } from '../core/resource-drivers.ts'
-import { asciiJson } from '../core/stored-value.ts'
+import { typesSchema } from '../core/typed-values.ts'
 import { ownTransaction, retryingConflicts } from '../local/conflict-retry.ts'
 import type { GlobalLockOptions } from '../local/lock-wait.ts'
 import {
@@ -21,6 +21,7 @@ import {
   unlessExistsInAnyIndex,
 } from '../local/port.ts'
 import { TxError } from '../core/tx-error.ts'
+import { callsText, parseCalls } from './calls-column.ts'
 import type { Fence, FenceChange, Fences } from './fence.ts'
 import { headLength, sagaKeyOf } from './saga-keys.ts'
 
@@ -44,7 +45,14 @@ export interface CleanupOptions {
 const emptyFence: Fence = { state: 'trying', calls: [] }
 const fenceSchema: v.GenericSchema<Fence> = v.strictObject({
   state: v.picklist(['trying', 'confirmed', 'cancelled']),
-  calls: v.array(v.strictObject({ action: v.string(), input: v.unknown(), result: v.unknown() })),
+  calls: v.array(
+    v.strictObject({
+      action: v.string(),
+      input: v.unknown(),
+      result: v.unknown(),
+      types: v.exactOptional(typesSchema),
+    }),
+  ),
 })
 
 /**
@@ -168,7 +176,7 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
       return
     }
     const changes = `state = ?, calls = ?, changed = ${this.#database.dialect.now}`
-    const values = [fence.state, asciiJson(fence.calls), branch]
+    const values = [fence.state, callsText(fence.calls), branch]
     await run(`update lockstep_fence set ${changes} where branch = ?`, values)
   }
 
@@ -190,7 +198,7 @@ function fenceOf(branch: string, row: Readonly<Record<string, unknown>>): Fence 
     const text = `the database treats the key '${branch}' as '${String(found)}': leave out the spaces at the end`
     throw new TxError('invalid-option', text)
   }
-  const result = v.safeParse(fenceSchema, { state, calls: JSON.parse(String(calls)) })
+  const result = v.safeParse(fenceSchema, { state, calls: parseCalls(String(calls)) })
   if (result.success) return result.output
   const text = `the fence of ${branch} was written by another version: ${result.issues[0].message}`
   throw new TxError('log-unreadable', text)

@@ -1,34 +1,12 @@
-import { inspect } from 'node:util'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { copyOf, valueOf } from '../../src/core/stored-copy.ts'
+import { expectSameData, typedData } from '../typed-data.ts'
 
 const afterRestart = (value: unknown) => valueOf(JSON.parse(JSON.stringify(copyOf(value).copy)))
 
 test('data is the same after a restart', () => {
-  const bytes = fc.uint8Array()
-  const data = fc.anything({
-    key: fc.oneof(fc.string(), fc.constantFrom('__proto__', 'type', 'value', 'toJSON')),
-    values: [
-      fc.double(),
-      fc.bigInt(),
-      fc.string({ unit: 'binary' }),
-      fc.date(),
-      fc.boolean(),
-      fc.constantFrom(null, undefined, -0),
-      bytes,
-      bytes.map((one) => Buffer.from(one)),
-    ],
-    maxDepth: 4,
-    withMap: true,
-    withSet: true,
-  })
-  const sorted = { depth: null, sorted: true, maxArrayLength: null }
-  fc.assert(
-    fc.property(data, (value) => {
-      expect(inspect(afterRestart(value), sorted)).toBe(inspect(value, sorted))
-    }),
-  )
+  fc.assert(fc.property(typedData, (value) => expectSameData(afterRestart(value), value)))
 })
 
 test('a replica of 0.3.0 finds the JSON that it would have stored itself', () => {

@@ -130,8 +130,8 @@ test('the pause between compensations stops growing below a minute', async () =>
   expect(Math.ceil(Math.max(...pauses) / 1_000)).toBe(60)
 })
 
-test('a result that JSON would lose ends the saga at once, and its compensation gets it whole', async () => {
-  const seats = new Map([['1A', 90]])
+test('a result that cannot be stored ends the saga at once, and its compensation gets it whole', async () => {
+  const seats = new Float64Array([90])
   const calls: unknown[] = []
   const saga = Saga.named('seats').step('hold', {
     attempts: Number.POSITIVE_INFINITY,
@@ -140,7 +140,7 @@ test('a result that JSON would lose ends the saga at once, and its compensation 
   })
   const { signal } = new AbortController()
   await expect(engineOf(new SagaDisk(), saga).engine.run(saga, null, { signal })).rejects.toThrow(
-    "'seats' is an instance of Map",
+    'an instance of Float64Array',
   )
   expect(calls).toEqual(['run', { seats }])
   expect(getEventListeners(signal, 'abort')).toEqual([])

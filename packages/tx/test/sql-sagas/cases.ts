@@ -164,8 +164,8 @@ export function sqlSagasHold(database: () => SqlClient, runs: number): void {
     await reached(other, 'late', 'waiting')
     await other.signal('late', 'approval')
     expect([(await other.result('early')).results, (await other.result('late')).results]).toEqual([
-      { a: null, approval: '1' },
-      { a: null, approval: 'null' },
+      { a: undefined, approval: '1' },
+      { a: undefined, approval: 'null' },
     ])
     await expect(other.signal('never', 'aproval')).rejects.toThrow('it has: approval')
     await expect(other.signal('nobody', 'approval')).rejects.toMatchObject({

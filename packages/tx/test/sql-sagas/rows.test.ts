@@ -126,11 +126,10 @@ describe('the table', () => {
   })
 
   test.each(['null', '1'])('refuses the results %s', async (results) => {
-    const { table } = await opened()
-    const inserting = table.insert(
-      rowOf('1', { progress: { ...progress, results: JSON.parse(results) } }),
-    )
-    await expect(inserting).rejects.toMatchObject({ code: 'log-unreadable' })
+    const { database, table } = await opened()
+    await table.insert(rowOf('1'))
+    database.exec(`update lockstep_saga set progress = replace(progress, '{}', '${results}')`)
+    await expect(table.read('1')).rejects.toMatchObject({ code: 'log-unreadable' })
   })
 
   test('of the engines has the plans of those that live', async () => {
