@@ -149,7 +149,7 @@ class PostgresBranch<Connection extends PostgresConnection>
     this.#id = id
     this.#context = context
     const query = (...statement: Parameters<PostgresConnection['query']>): unknown => {
-      this.#hasNotified ||= notifies(sqlOf(statement), local.findStatement)
+      this.#hasNotified ||= notifies(sqlOf(statement))
       // With a cursor or a callback, `pg` returns no promise.
       const result = local.run(...statement)
       return result instanceof Promise ? result.then(this.#writes.observe) : result

@@ -141,7 +141,8 @@ class Run {
     const after = (await this.rows('', on))[id - 1]
     if (writer === 'at') {
       this.#ownRows.set(id, after)
-      if (!this.firstRows.has(id) && !isDeepStrictEqual(before, after)) this.firstRows.set(id, before)
+      if (!this.firstRows.has(id) && !isDeepStrictEqual(before, after))
+        this.firstRows.set(id, before)
       if (before?.['at'] !== after?.['at']) this.#ownTimes.add(after?.['at'])
       for (const name of sets.map(columnOf))
         if (before?.[name] !== after?.[name]) this.#ownValues.set(`${id} ${name}`, after?.[name])

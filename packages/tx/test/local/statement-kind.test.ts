@@ -3,9 +3,7 @@ import { loadModule, scanSync } from 'libpg-query'
 import { expect, test } from 'vitest'
 import { ending } from '../../src/local/postgres/local-transaction.ts'
 import { notifies } from '../../src/local/postgres/notifications.ts'
-import { statementFinder } from '../../src/local/postgres/statement-kind.ts'
-
-const find = await statementFinder()
+import { findStatement, namesIn } from '../../src/local/postgres/statement-kind.ts'
 
 const endings = [
   ['commit'],
@@ -33,7 +31,7 @@ test('the end of a transaction is found wherever it stands, but not in a value o
   const property = fc.property(fc.array(statement, { maxLength: 4 }), (statements) => {
     const sql = statements.map((one) => ['', ...one.words, ''].join(one.gap)).join(';')
     const first = statements.find(({ words }) => endings.includes(words))
-    expect(find(sql, ending)).toBe(first?.words[0])
+    expect(findStatement(sql, ending)).toBe(first?.words[0])
   })
   fc.assert(property, { numRuns: 1000 })
 })
@@ -70,14 +68,14 @@ test("the names are those that PostgreSQL's own scanner finds", async () => {
       .map(({ text }) =>
         text[0] === '"' ? text.slice(1, -1).replaceAll('""', '"') : text.toLowerCase(),
       )
-    expect(find.names(sql)).toEqual(expected)
+    expect(namesIn(sql)).toEqual(expected)
   })
   fc.assert(property, { numRuns: 1000, seed: 1 })
 })
 
 test('a deep expression hides nothing, and a broken text is left to the database', () => {
-  expect(find(`select 1${'+1'.repeat(20_000)}; commit`, ending)).toBe('commit')
-  expect(find("select 'open; commit", ending)).toBeUndefined()
+  expect(findStatement(`select 1${'+1'.repeat(20_000)}; commit`, ending)).toBe('commit')
+  expect(findStatement("select 'open; commit", ending)).toBeUndefined()
 })
 
 test.each([
@@ -93,5 +91,5 @@ test.each([
   [`select ${'知'.repeat(30)}()`, true],
   ['select "say ""hi"""()', true],
 ])('whether %j notifies is %s', (sql, expected) => {
-  expect(notifies(sql, find, ['Announce', '知'.repeat(21), 'say "hi"'])).toBe(expected)
+  expect(notifies(sql, ['Announce', '知'.repeat(21), 'say "hi"'])).toBe(expected)
 })

@@ -4,7 +4,7 @@ import { Semaphore } from '@lockstep/process/async'
 import { selectEvidence, selectWriterEvidence } from '../../local/postgres/evidence.ts'
 import type { LocalTransaction } from '../../local/postgres/local-transaction.ts'
 import type { PostgresConnection, PostgresSession } from '../../local/postgres/postgres-client.ts'
-import type { StatementKind } from '../../local/postgres/statement-kind.ts'
+import { findStatement, namesIn, type StatementKind } from '../../local/postgres/statement-kind.ts'
 import { WriteDetector } from '../../local/postgres/write-detector.ts'
 import type { Branch } from '../../core/resource.ts'
 import { TxError } from '../../core/tx-error.ts'
@@ -175,7 +175,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   }
 
   #refuseNotification(sql: string, notifiers: readonly string[]): void {
-    if (!notifies(sql, this.#local.findStatement, notifiers)) return
+    if (!notifies(sql, notifiers)) return
     const text =
       'a notification cannot be undone, also that of a function or view. Send it after the commit'
     throw new TxError('cannot-undo', text)
@@ -187,8 +187,8 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     if (refusal !== undefined) throw refusal
     if (sql.startsWith('insert into lockstep_outbox ')) throw outboxRefusal()
     this.#refuseNotification(sql, [])
-    this.#lastval.admit(sql, () => this.#local.findStatement.names(sql))
-    const word = this.#local.findStatement(sql, definition)
+    this.#lastval.admit(sql, () => namesIn(sql))
+    const word = findStatement(sql, definition)
     if (word === undefined) return
     const text = `${word.toUpperCase()} cannot be undone. Change the schema outside of the transaction`
     throw new TxError('cannot-undo', text)

@@ -12,7 +12,7 @@ import { mayWriteOrLock } from '../undecided/undecided-check.ts'
 import { begin } from './begin.ts'
 import { type CheckedRun, postgresCheck } from './postgres-check.ts'
 import type { OwnStatements, PostgresConnection } from './postgres-client.ts'
-import { type FindStatement, statementFinder, type StatementKind } from './statement-kind.ts'
+import { findStatement, type StatementKind } from './statement-kind.ts'
 
 /** Options for beginning a local transaction. */
 export interface LocalOptions {
@@ -58,7 +58,6 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   readonly own: OwnStatements
   /** Runs a statement so that it trusts no undecided change of AT. One call at a time. */
   readonly checked: CheckedRun
-  readonly findStatement: FindStatement
   readonly driver: SqlDriver
   /** The rows of the last of the `settings`, once the transaction has begun. */
   readonly openingRows: () => readonly unknown[]
@@ -85,7 +84,6 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   ): Promise<LocalTransaction<Connection>> {
     const { id, timeoutMs, isolation, settings = [], branch, at } = options
     const { globalLockCheck } = at ?? options
-    const findStatement = await statementFinder()
     const { isDurable } = await orAborted(driver.defaults(), deadline)
     const limit = Math.min(Math.max(1, Math.ceil(timeoutMs)), timeoutMsMax)
     const opening = [
@@ -99,7 +97,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     ]
     const pooled = await connectionTo(driver, deadline, branch)
     try {
-      return new LocalTransaction(driver, pooled, findStatement, {
+      return new LocalTransaction(driver, pooled, {
         id,
         opening,
         limit,
@@ -114,7 +112,6 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   private constructor(
     driver: SqlDriver,
     pooled: TransactionConnection<Connection>,
-    findStatement: FindStatement,
     {
       id,
       opening,
@@ -141,7 +138,6 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
       { query: direct, execute: (sql, values) => send(() => pooled.execute(sql, values)) },
       reader,
     )
-    this.findStatement = findStatement
     this.#pooled = pooled
     this.driver = driver
     this.#opening = opening
@@ -193,7 +189,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
    */
   refusalOf(sql: string): TxError | undefined {
     if (!this.#isOpen) return this.endedError()
-    if (this.findStatement(sql, ending) === undefined) return undefined
+    if (findStatement(sql, ending) === undefined) return undefined
     this.#isOpen = false
     const text = `the work must not end ${this.#id} by a statement. Return to commit, or throw to roll back`
     return new TxError('invalid-option', text)

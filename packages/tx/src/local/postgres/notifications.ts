@@ -7,7 +7,7 @@ import { type Milliseconds, systemClock } from '@lockstep/process'
 import { textBytes } from '@lockstep/process/validation'
 import { asciiLowercase } from '../ascii-lowercase.ts'
 import type { LocalTransaction } from './local-transaction.ts'
-import { type FindStatement, nameBytesMax, type StatementKind } from './statement-kind.ts'
+import { findStatement, nameBytesMax, namesIn, type StatementKind } from './statement-kind.ts'
 
 const never = /(?!)/
 const notify: StatementKind = { word: /\bnotify\b/i, unless: never }
@@ -21,18 +21,14 @@ const inBody = String.raw`(^|\W)(pg_notify"?\s*\(|notify(\s+[^\s,;'"$]+|\s*"[^"]
 const notifyingBody = new RegExp(inBody, 'i')
 
 /** Whether a statement sends a notification itself, or has the name of one of these functions or views. */
-export function notifies(
-  sql: string,
-  find: FindStatement,
-  notifiers: readonly string[] = [],
-): boolean {
-  if (find(sql, notify) !== undefined) return true
-  if (notifyingBody.test(sql) && find(sql, block) !== undefined) return true
+export function notifies(sql: string, notifiers: readonly string[] = []): boolean {
+  if (findStatement(sql, notify) !== undefined) return true
+  if (notifyingBody.test(sql) && findStatement(sql, block) !== undefined) return true
   const lower = asciiLowercase(sql)
   const named = ['pg_notify', ...notifiers].filter((name) =>
     lower.includes(asciiLowercase(name).replaceAll('"', '""')),
   )
-  return named.length > 0 && find.names(sql).some((name) => named.includes(name))
+  return named.length > 0 && namesIn(sql).some((name) => named.includes(name))
 }
 
 /** The body of the row `p` of `pg_proc`. That of a `BEGIN ATOMIC` function is stored as a tree. */

@@ -10,14 +10,6 @@ export interface StatementKind {
   readonly unless: RegExp
 }
 
-/** Tokenizes SQL as the server does. */
-export interface FindStatement {
-  /** Returns the first word of the first statement of this kind, if the text has one. */
-  (sql: string, kind: StatementKind): string | undefined
-  /** The words and quoted names outside of values and comments, spelled as in the catalog. */
-  names(sql: string): readonly string[]
-}
-
 /** A comment, or a semicolon that more text follows. Any other SQL is one bare statement. */
 const needsScanner = /--|\/\*|;\s*\S/
 
@@ -26,12 +18,8 @@ const words = new RegExp(`${sqlNameCharacter}+`, 'g')
 /** What announces the kind of a string, as in `E'…'`, or of a name. */
 const quotePrefix = new RegExp(`(?<!${sqlNameCharacter})(?:[benx]'|u&['"])$`, 'i')
 
-/** The scan uses no parser, so a bundle needs no WebAssembly file for it. */
-export function statementFinder(): Promise<FindStatement> {
-  return Promise.resolve(Object.assign(findStatement, { names: namesIn }))
-}
-
-function findStatement(sql: string, { word, unless }: StatementKind): string | undefined {
+/** Returns the first word of the first statement of this kind, if the text has one. */
+export function findStatement(sql: string, { word, unless }: StatementKind): string | undefined {
   if (!word.test(sql)) return undefined
   const statements = needsScanner.test(sql)
     ? Array.from(partsOf(sql), ({ code }) => code)
@@ -45,7 +33,8 @@ function findStatement(sql: string, { word, unless }: StatementKind): string | u
   return undefined
 }
 
-function namesIn(sql: string): readonly string[] {
+/** The words and quoted names outside of values and comments, spelled as in the catalog. */
+export function namesIn(sql: string): readonly string[] {
   const names = [...partsOf(sql)].flatMap(({ code, span }) => {
     const plain = (code + span.charAt(0)).replace(quotePrefix, '').match(words) ?? []
     const quoted = span.startsWith('"') ? [span.slice(1, -1).replaceAll('""', '"')] : []
