@@ -56,7 +56,9 @@ export class HeldLock {
     if (session !== undefined) this.#watchSession(session.ended)
   }
 
+  /** After a blocked event loop, the holder runs before the timer that watches the expiry. */
   get signal(): AbortSignal {
+    this.#loseIfExpired()
     return this.#loss.signal
   }
 
@@ -143,12 +145,15 @@ export class HeldLock {
 
   /** Detects expiry even if the store does not respond. */
   async #watchExpiry(): Promise<void> {
-    while (await this.#sleepWhileHeld(this.#untilMs - this.#requests.clock.elapsed())) {
-      if (this.isHeld()) continue
-      this.#lose('it expired before it could be renewed')
-      // The lock may not have expired in the store yet, so release it for the waiters.
-      if (!this.#requests.closed.aborted) await this.#requests.leave(this.#claim).catch(() => false)
-    }
+    while (await this.#sleepWhileHeld(this.#untilMs - this.#requests.clock.elapsed()))
+      this.#loseIfExpired()
+  }
+
+  #loseIfExpired(): void {
+    if (this.#end.aborted || this.isHeld()) return
+    this.#lose('it expired before it could be renewed')
+    // The lock may not have expired in the store yet, so release it for the waiters.
+    if (!this.#requests.closed.aborted) void this.#requests.leave(this.#claim).catch(() => false)
   }
 
   /** Marks the lock as lost as soon as its session ends. */
@@ -201,6 +206,11 @@ export class LockHandle implements Lock {
 
   get signal(): AbortSignal {
     return this.held.signal
+  }
+
+  /** Whether the lock has ended before this hold was released. */
+  get isLost(): boolean {
+    return this.#released === undefined && !this.held.isHeld()
   }
 
   isHeld(): boolean {

@@ -56,6 +56,9 @@ export interface Locks {
   /**
    * Acquires the lock, does the work and releases the lock. Resolves with the result of the work.
    * The work should end when `lock.signal` is aborted.
+   *
+   * It also resolves if the lock was lost meanwhile, because the work has taken effect. The observer then gets `lost`.
+   * Without an observer, the first such loss causes a warning.
    */
   using<Result>(resource: string, work: (lock: Lock) => Promise<Result>): Promise<Result>
   using<Result>(

@@ -23,6 +23,7 @@ import {
   Outage,
   reportTo,
   tracerRule,
+  warn,
   warnOfMisspelling,
 } from '@lockstep/process/internal'
 import type { Observer, Tracer } from '@lockstep/process/observe'
@@ -89,6 +90,8 @@ export class StoredLocks implements Locks {
   /** The acquisitions in flight, each until it has its lock or has left the store. */
   readonly #open = new Map<Acquisition, Promise<unknown>>()
   #holders = 0
+  /** An observer gets each loss as an event. Without one, only the first causes a warning. */
+  #warnsOfLoss: boolean
 
   constructor(options: StoredLocksOptions, rules: LockRules = soundLock) {
     checkLockOptions(options, {
@@ -112,6 +115,7 @@ export class StoredLocks implements Locks {
     this.#name = checkedClient(options.client ?? drawUuid(randomness))
     this.#instance = drawDigits(randomness, instanceBytes)
     const report = reportTo(options.observer, 'lock')
+    this.#warnsOfLoss = report === undefined
     const outage = report && new Outage(report, 'store', clock)
     this.#events = (report ?? tracer) && new LockEvents(report, tracer, clock)
     const waiters = new Waiters(clock)
@@ -140,7 +144,9 @@ export class StoredLocks implements Locks {
     const [options = {}, work] = rest.length === 1 ? [undefined, ...rest] : rest
     return this.#acquire(resource, options, async (lock) => {
       try {
-        return await work(lock)
+        const result = await work(lock)
+        if (lock.isLost) this.#warnOfLoss(resource)
+        return result
       } finally {
         await lock.release()
       }
@@ -168,7 +174,7 @@ export class StoredLocks implements Locks {
   async #acquire<Result>(
     resource: string,
     options: AcquireOptions,
-    use: (lock: Lock) => Result | Promise<Result>,
+    use: (lock: LockHandle) => Result | Promise<Result>,
   ): Promise<Result> {
     warnOfMisspelling(options, ['ttlMs', 'holdersMax', 'signal', 'waitMs', 'within'])
     const { within } = options
@@ -179,7 +185,15 @@ export class StoredLocks implements Locks {
     return this.#hold(await this.#run(resource, options, (call) => call.wait(options.waitMs)), use)
   }
 
-  #hold<Result>(held: HeldLock, use: (lock: Lock) => Result): Result {
+  #warnOfLoss(resource: string): void {
+    if (!this.#warnsOfLoss) return
+    this.#warnsOfLoss = false
+    warn(
+      `the lock of '${resource}' was lost before the work of using ended, so another holder may have overlapped it. Let the resource check lock.token, or raise ttlMs`,
+    )
+  }
+
+  #hold<Result>(held: HeldLock, use: (lock: LockHandle) => Result): Result {
     if (this.#events === undefined) return use(held.enter())
     return this.#events.holding(held, () => use(held.enter()))
   }

@@ -1,5 +1,6 @@
 import type { InterruptibleClock } from '@lockstep/process'
 import { VirtualTime } from '@lockstep/testing/virtual-time'
+import { warnings } from '@lockstep/testing/warnings'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { LockClaim, LockStore } from '../../src/core/lock-store.ts'
 import { MemoryLockStore } from '../../src/memory/memory-lock-store.ts'
@@ -142,6 +143,7 @@ describe('the client of a lock', () => {
   )
 
   test('gives the result of work whose lock was lost meanwhile', async () => {
+    const heard = warnings()
     const locks = bench.client()
     const working = locks.using('r', { ttlMs: 1_000 }, async (lock) => {
       store.mode = 'hanging'
@@ -149,6 +151,7 @@ describe('the client of a lock', () => {
       return lock.isHeld()
     })
     expect(await bench.done(working)).toBe(false)
+    expect(heard).toHaveLength(1)
   })
 
   test('never looks at the wall clock, which can be wrong', async () => {

@@ -1,6 +1,7 @@
 import { fc, test as property } from '@fast-check/vitest'
 import type { RedisDriver } from '@lockstep/drivers'
 import { VirtualTime } from '@lockstep/testing/virtual-time'
+import { warnings } from '@lockstep/testing/warnings'
 import { expect, test } from 'vitest'
 import { SimRedis } from '../../src/lab/redis/sim-redis.ts'
 import type { Lock } from '../../src/core/locks.ts'
@@ -31,6 +32,8 @@ const caller = fc.record({
 property.prop([fc.array(caller, { minLength: 3, maxLength: 8 }), fc.nat(120)], { numRuns: 40 })(
   'all callers get their turn, and no more hold a lock than they allow, however late the calls are',
   async (callers, lateMs) => {
+    // A silent holder loses its lock during its work.
+    warnings()
     const { time, bench } = redisWith((redis, clock) => ({
       subscribe: (channel, heard) =>
         redis.subscribe(channel, (text) => void clock.sleep(lateMs).then(() => heard(text))),
