@@ -5,6 +5,7 @@ import type { Probe, SqlAdapter } from './adapter.ts'
 import { perStatementRunner, onConnection, SingleConnection } from './connections.ts'
 import { requireExisting } from './existing-objects.ts'
 import { isPermissionDenied, type SqlFailure, sqlFailureOf } from './failures.ts'
+import { overflowOf } from './overflow.ts'
 import type {
   SqlConnection,
   SqlDefaults,
@@ -56,7 +57,6 @@ export function driverFor<Client>(
 export class CommonDriver<Client> implements SqlDriver<Client> {
   readonly dialect: SqlDialect
   readonly direct: SqlRunner
-  readonly connectionsMax: number | undefined
   readonly isPool: boolean
   /** The application's client or pool. */
   readonly applicationClient: object
@@ -76,7 +76,6 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     const { direct, source } = adapter
     this.dialect = direct.dialect
     this.direct = direct
-    this.connectionsMax = source.type === 'pool' ? source.size : 1
     this.isPool = source.type === 'pool'
     this.applicationClient = applicationClient
     this.checksServer = checksServer
@@ -105,6 +104,13 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     return new CommonDriver(this.applicationClient, adapter, this.checksServer)
   }
 
+  /** Unknown within an overflow, so that nested work does not queue for a permit behind its caller. */
+  get connectionsMax(): number | undefined {
+    const { source } = this.#adapter
+    if (overflowOf(this)?.driver === this) return undefined
+    return source.type === 'pool' ? source.size : 1
+  }
+
   get isProbed(): boolean {
     return this.#probe !== undefined
   }
@@ -115,7 +121,7 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
 
   async connect(signal?: Signal): Promise<SqlConnection<Client>> {
     if (this.#probe === undefined) await orAborted(this.#probed(), signal)
-    return this.#connections.connect(signal)
+    return this.#connect(signal)
   }
 
   async query(sql: string, values?: readonly string[]): Promise<SqlResult<TextRow>> {
@@ -150,7 +156,8 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
       if (isCommitted || mayJoin) return result
       throw inTransactionError()
     }
-    return retryOn('conflict', conflictsMax, () => this.#exclusively(work))
+    // `autocommit` takes a pool's connection itself.
+    return retryOn('conflict', conflictsMax, () => (this.isPool ? work() : this.#exclusively(work)))
   }
 
   /** The server's relevant risks. A caller that `refuses` them gets none from the cache, so a fix takes effect immediately. */
@@ -206,9 +213,14 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     return found
   }
 
+  #connect(signal?: Signal): Promise<SqlConnection<Client>> {
+    const primary = this.#connections.connect(signal)
+    return (overflowOf(this)?.race(primary) as typeof primary | undefined) ?? primary
+  }
+
   async #exclusively<Result>(work: (runner: SqlRunner) => Promise<Result>): Promise<Result> {
-    if (this.isPool) return work(this.direct)
-    const connection = await this.#connections.connect(undefined)
+    if (this.isPool && overflowOf(this) === undefined) return work(this.direct)
+    const connection = await this.#connect()
     try {
       return await work(connection)
     } finally {
@@ -220,7 +232,7 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     { completion }: SqlDefaults,
     work: (runner: SqlRunner) => Promise<Result>,
   ): Promise<Result> {
-    const connection = await this.#connections.connect(undefined)
+    const connection = await this.#connect()
     try {
       await connection.query('start transaction')
       const result = await work(connection)

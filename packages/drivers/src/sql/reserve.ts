@@ -9,10 +9,13 @@
  * exists only while it is in use.
  */
 import { Cancellation, type Milliseconds, systemClock } from '@lockstep/process'
+import { transactionVariables, warnOnce } from '@lockstep/process/internal'
+import { DriverError } from '../driver-error.ts'
 import { hasMethods } from '../methods.ts'
 import { CommonDriver } from './common-driver.ts'
 import { connectionOf } from './connections.ts'
 import { isPermissionDenied, isTooManyConnections } from './failures.ts'
+import { type Overflow, overflowOf, runInOverflow } from './overflow.ts'
 import type { SqlConnection, SqlDriver } from './port.ts'
 import { type SqlClient, sqlDriver } from './sql-driver.ts'
 import { unwrappedDriver } from './client-proxy.ts'
@@ -46,7 +49,62 @@ export function withReserve(client: SqlClient, queuedMs: Milliseconds = 250): Sq
  * as the request for an ID. These calls have another reserve connection, so that a burst of them delays no decision.
  */
 export function withCallerReserve(client: SqlClient): SqlDriver {
-  return withReserve(client, 100)
+  return withReserve(client, callerQueuedMs)
+}
+
+const callerQueuedMs: Milliseconds = 100
+
+/** Work that is nested more deeply shares the last extra connection. */
+const depthMax = 16
+const reservesByDepth = new WeakMap<SqlDriver, Reserve[]>()
+
+/**
+ * Runs work whose caller may hold a database's only connection while it awaits the work, as with `requires-new`.
+ * `held` counts the connections that the caller may hold. A larger pool is left alone.
+ *
+ * A pool of one gets an extra connection for each depth of nesting, so the holder of each only waits for a deeper one.
+ * If there can be none, as in PGlite, the work waits with a warning. It is not refused, because it succeeds if its
+ * caller does not await it.
+ */
+export function withOverflow<Result>(
+  client: SqlClient,
+  work: () => Promise<Result>,
+  held = 1,
+): Promise<Result> {
+  const driver = unwrappedDriver(client)
+  const outer = overflowOf(driver)
+  if (held === 0 || (outer === undefined && driver.connectionsMax !== 1)) return work()
+  const depth = Math.min((outer?.depth ?? 0) + held, depthMax)
+  let isRunning = true
+  const connect = (): Promise<SqlConnection> =>
+    connectAtDepth(driver, depth).catch((error: unknown) => {
+      if (isRunning) warnOnce(waitsForCaller)
+      throw error
+    })
+  const overflow: Overflow = {
+    driver,
+    depth,
+    // In a transaction, a proxy's connection is the branch, which no other connection may replace.
+    covers: (other) =>
+      other === driver ||
+      (unwrappedDriver(other) === driver &&
+        transactionVariables()?.global.getStore() === undefined),
+    race: (primary) => firstOf(primary, { connect }, callerQueuedMs),
+  }
+  return runInOverflow(overflow, work).finally(() => (isRunning = false))
+}
+
+const waitsForCaller =
+  "work that runs apart from its caller's transaction, as with requires-new, waits for the database's only connection. If the caller holds it and awaits the work, the work times out. Let the work join the transaction, run it in afterCommit, or use a database that allows more connections"
+
+async function connectAtDepth(driver: SqlDriver, depth: number): Promise<SqlConnection> {
+  const pool = libraryPoolOf(driver)
+  // A `connect` that the application has put on its pool may set up each connection, and an extra one would lack it.
+  if (pool === undefined || Object.hasOwn(pool, 'connect'))
+    throw new DriverError('unsupported-client', 'this client can open no other connection')
+  const reserves = reservesByDepth.get(driver) ?? []
+  reservesByDepth.set(driver, reserves)
+  return await (reserves[depth] ??= new Reserve(pool, driver.dialect === 'postgres')).connect()
 }
 
 const twins = new WeakMap<SqlDriver, SqlDriver>()
@@ -143,7 +201,7 @@ function hasIdleConnection(pool: LibraryPool): boolean {
 /** Races the pool against the reserve. The loser is released, and a failure of the reserve is ignored. */
 function firstOf(
   primary: Promise<SqlConnection>,
-  reserve: Reserve,
+  reserve: Pick<Reserve, 'connect'>,
   queuedMs: Milliseconds,
 ): Promise<SqlConnection> {
   const settled = new Cancellation()

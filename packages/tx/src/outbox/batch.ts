@@ -8,6 +8,7 @@ import {
 import { Deadline } from '@lockstep/process/async'
 import { TxError } from '../core/tx-error.ts'
 import type { SqlDatabase, Statement } from '../local/port.ts'
+import { besideCaller } from './beside-caller.ts'
 import { messageOf, type OutgoingMessage, type Publish } from './message.ts'
 
 export interface BatchOptions {
@@ -53,20 +54,27 @@ export async function publishBatch(
   database: SqlDatabase<unknown>,
   options: BatchOptions,
 ): Promise<BatchResult> {
-  const { forUpdate } = database.dialect
+  const { builtOn, dialect } = database
+  const { forUpdate } = dialect
   const inOwnTransaction: InTransaction = (work) =>
     database.transaction(statementsMs, (_, run) => work(run))
   // A transaction would keep the only connection from the application, so each statement has its own.
-  if (database.builtOn?.isPool === false)
+  if (builtOn?.isPool === false)
     return await publishIn(
       { inTransaction: inOwnTransaction, forUpdate: '', deletesFirst: false },
       options,
     )
   // A second relay waits for the whole batch of the first, and may then need as long itself.
   const timeoutMs = statementsMs + 2 * (batchMs + options.publishTimeoutMs)
-  const deletesFirst = database.builtOn?.dialect === 'mysql'
+  const deletesFirst = builtOn?.dialect === 'mysql'
+  // The batch holds a connection, and `publish` may use the database too.
+  const publish: Publish = (...call) =>
+    besideCaller(database, async () => await options.publish(...call))
   return await database.transaction(timeoutMs, (_, run) =>
-    publishIn({ inTransaction: (work) => work(run), forUpdate, deletesFirst }, options),
+    publishIn(
+      { inTransaction: (work) => work(run), forUpdate, deletesFirst },
+      { ...options, publish },
+    ),
   )
 }
 

@@ -13,10 +13,11 @@ import { TxError } from '../core/tx-error.ts'
 import { ownTransaction } from '../local/conflict-retry.ts'
 import type { GlobalLockOptions } from '../local/lock-wait.ts'
 import { type Database, type SessionIn, transactionsOf } from '../local/transactions-of.ts'
-import { createTable, type SqlDatabase } from '../local/port.ts'
+import { createTable, type SqlDatabase, type Statement } from '../local/port.ts'
 import type { Fences } from '../tcc/fence.ts'
 import { TccResource } from '../tcc/tcc-resource.ts'
 import { publishBatch } from './batch.ts'
+import { besideCaller } from './beside-caller.ts'
 import { insertsOf } from './literal-inserts.ts'
 import { messageOf, type OutgoingMessage, type Publish, rowOf, type Send } from './message.ts'
 import { runRelay, type RelayOptions, defaultPublishTimeoutMs } from './relay.ts'
@@ -117,7 +118,9 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
   /** Publishes one batch of messages. Returns how many. Rejects with the error of `publish`. */
   async publishOnce(publish: Publish): Promise<number> {
     const options = { publish, publishTimeoutMs: defaultPublishTimeoutMs, clock: systemClock }
-    const { published, failure } = await publishBatch(this.#database, options)
+    const { published, failure } = await besideCaller(this.#database, () =>
+      publishBatch(this.#database, options),
+    )
     if (failure !== undefined) throw failure.error
     return published
   }
@@ -126,9 +129,7 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
   async deadLetters(after?: Pick<DeadLetter, 'position'>): Promise<readonly DeadLetter[]> {
     const sql = `select position, id, topic, body from lockstep_dead_letter
       where position > ? order by position limit ${deadLettersMax}`
-    const rows = await ownTransaction(this.#database, deadLetterMs, (run) =>
-      run(sql, [after?.position ?? '0']),
-    )
+    const rows = await this.#onDeadLetters((run) => run(sql, [after?.position ?? '0']))
     return rows.map((row) => ({ ...messageOf(row), position: String(row['position']) }))
   }
 
@@ -140,7 +141,7 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
         new TxError('invalid-option', "resolve a dead letter with 'retry' or 'discard'"),
       )
     const where = 'from lockstep_dead_letter where position = ?'
-    return ownTransaction(this.#database, deadLetterMs, async (run) => {
+    return this.#onDeadLetters(async (run) => {
       const [row] = await run(`select id, topic, body ${where} ${dialect.forUpdate}`, [
         letter.position,
       ])
@@ -151,5 +152,9 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
       if (how === 'retry') await storeMessage(this.#database, run, rowOf(dialect, message))
       return true
     })
+  }
+
+  #onDeadLetters<Value>(work: (run: Statement) => Promise<Value>): Promise<Value> {
+    return besideCaller(this.#database, () => ownTransaction(this.#database, deadLetterMs, work))
   }
 }
