@@ -11,7 +11,7 @@ import {
 import { webMvc } from '@lockstep/framework/mvc'
 import { SqlSessionFactory, SqlSessionTemplate } from '@lockstep/framework/sql-session'
 import { Transactions } from '@lockstep/framework/transactions'
-import { LeasedSnowflake, SqlWorkerLeases } from '@lockstep/idgen'
+import { LeasedSnowflake } from '@lockstep/idgen'
 import type { Milliseconds } from '@lockstep/process'
 import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
 import { logObserver } from '@lockstep/process/observe'
@@ -39,6 +39,7 @@ import { JoinedOrLocal } from './joined-or-local.ts'
 import { KeyTable, keyTable } from './key-table.ts'
 import { Messages, messagesResource, relayOf, waitingMessages } from './messages.ts'
 import { MethodLocks } from './method-locks.ts'
+import { OnlyConnection } from './only-connection.ts'
 import { defaultModes, type DistributedServiceOptions, serviceRules } from './options.ts'
 import { RemoteServices } from './remote-services.ts'
 import { serviceAspect } from './service-aspect.ts'
@@ -57,6 +58,7 @@ const randomStartMax = 99
 /** What a service builds on its database. */
 interface Parts {
   readonly pool: Following
+  readonly connection: OnlyConnection
   readonly sql: SqlSessionTemplate
   readonly actions: Actions
   readonly fences: SqlFences<object>
@@ -88,7 +90,7 @@ export function distributedService(given: DistributedServiceOptions): Configurat
     tracer,
   } = options
   const parts = partsOf(options)
-  const { pool, sql, actions, keys } = parts
+  const { pool, connection, sql, actions, keys } = parts
   const resources = resourcesOf(options, parts)
   shareWithBarriers(database)
   const local = modes.includes('at')
@@ -103,12 +105,7 @@ export function distributedService(given: DistributedServiceOptions): Configurat
       tracer,
     })
   const openIds = (): Promise<LeasedSnowflake> =>
-    LeasedSnowflake.open({
-      leases: new SqlWorkerLeases({ database }),
-      randomStartMax,
-      observer,
-      ...(tracer && { tracer }),
-    })
+    connection.openIds({ randomStartMax, observer, ...(tracer && { tracer }) })
   return {
     imports: [
       webMvc,
@@ -117,7 +114,7 @@ export function distributedService(given: DistributedServiceOptions): Configurat
     beans: [
       beanMethod(Tables, [], () => createTables(options).then(() => ({}))),
       existing(SqlSessionTemplate, sql),
-      ...transactionBeans(options, resources, local),
+      ...transactionBeans(options, resources, local, connection),
       ...callerBeans(options, resources),
       beanMethod(Aspect, [Transactions], aspectOf, { name: 'distributedServiceAspect' }),
       beanMethod(
@@ -135,9 +132,12 @@ export function distributedService(given: DistributedServiceOptions): Configurat
 function partsOf(options: DistributedServiceOptions): Parts {
   const { name, database, modes = defaultModes, idempotency, outbox, globalLockCheck } = options
   const pool = dialectOf(database).ormPool()
-  const sql = new ServiceTemplate(new SqlSessionFactory({ environment: name, dataSource: pool }))
+  const connection = new OnlyConnection(database)
+  const factory = new SqlSessionFactory({ environment: name, dataSource: pool })
+  const sql = new ServiceTemplate(factory, connection)
   return {
     pool,
+    connection,
     sql,
     actions: new Actions(pool, sql, modes),
     fences: new SqlFences<object>(database as never, { globalLockCheck }),
@@ -205,9 +205,10 @@ function transactionBeans(
   { database, modes = defaultModes, coordinator, observer, tracer }: DistributedServiceOptions,
   resources: Resources,
   local: Transactions<unknown>,
+  connection: OnlyConnection,
 ): readonly BeanDefinition[] {
   if (coordinator === undefined)
-    return [beanMethod(Transactions, [Tables], () => new JoinedOrLocal(local))]
+    return [beanMethod(Transactions, [Tables], () => new JoinedOrLocal(local, connection))]
   const { mode = modes[0] ?? 'xa', log, ...settings } = coordinator
   if (!modes.includes(mode))
     throw new InvalidOptionError(`the coordinator's mode must be one of ${modes.join(', ')}`)
@@ -225,7 +226,10 @@ function transactionBeans(
       Transactions,
       [Coordinator],
       (opened) =>
-        new JoinedOrGlobal(new GlobalTransactionManager(opened, { mode, enforcesReadOnly: true })),
+        new JoinedOrGlobal(
+          new GlobalTransactionManager(opened, { mode, enforcesReadOnly: true }),
+          connection,
+        ),
     ),
   ]
 }

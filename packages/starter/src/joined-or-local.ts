@@ -2,6 +2,7 @@ import { type TransactionAttributes, Transactions } from '@lockstep/framework/tr
 import type { Resources } from '@lockstep/tx'
 import { JoiningTransactionManager } from '@lockstep/tx/transaction-manager'
 import { ambient, asGlobal, currentAction } from './current-transaction.ts'
+import type { OnlyConnection } from './only-connection.ts'
 import { TransactionScopes } from './transaction-scope.ts'
 
 /** Says that the work needs a transaction of its own, once the rules for a caller's request have allowed that. */
@@ -17,11 +18,12 @@ class JoiningManager extends JoiningTransactionManager<Resources> {
 
 /** The transactions of a service without a coordinator. Work joins its caller's transaction, or else a local one. */
 export class JoinedOrLocal extends Transactions<unknown> {
-  readonly #scopes = new TransactionScopes(this, (...call) => this.#propagate(...call))
+  readonly #scopes: TransactionScopes
   readonly #local: Transactions<unknown>
 
-  constructor(local: Transactions<unknown>) {
+  constructor(local: Transactions<unknown>, connection: OnlyConnection) {
     super(new JoiningManager())
+    this.#scopes = new TransactionScopes(this, connection, (...call) => this.#propagate(...call))
     this.#local = local
   }
 
@@ -44,7 +46,7 @@ export class JoinedOrLocal extends Transactions<unknown> {
   }
 
   override runIn<R>(transaction: unknown, work: () => R | Promise<R>): Promise<R> {
-    return super.runIn(transaction, () => this.#scopes.enter(work, {}))
+    return this.#scopes.runIn(transaction, work, (joined) => super.runIn(transaction, joined))
   }
 
   async #propagate<R>(work: () => Promise<R>, attributes: TransactionAttributes): Promise<R> {

@@ -3,20 +3,29 @@ import {
   type RowBounds,
   type SelectStatement,
   type SqlResult,
+  type SqlSessionFactory,
   SqlSessionTemplate,
   type UpdateStatement,
 } from '@lockstep/framework/sql-session'
-import { note } from './transaction-scope.ts'
+import type { OnlyConnection } from './only-connection.ts'
+import { isBesideCaller, note } from './transaction-scope.ts'
 
 /** A service's template, which tells the transaction's scope of its reads and writes. */
 export class ServiceTemplate extends SqlSessionTemplate {
+  readonly #connection: OnlyConnection
+
+  constructor(factory: SqlSessionFactory, connection: OnlyConnection) {
+    super(factory)
+    this.#connection = connection
+  }
+
   override selectList<P, R>(
     statement: SelectStatement<P, R>,
     parameters: P,
     bounds?: RowBounds,
   ): Promise<readonly R[]> {
     noteSelect(statement)
-    return super.selectList(statement, parameters, bounds)
+    return this.#send(() => super.selectList(statement, parameters, bounds))
   }
 
   override selectOne<P, R>(
@@ -24,12 +33,16 @@ export class ServiceTemplate extends SqlSessionTemplate {
     parameters: P,
   ): Promise<R | undefined> {
     noteSelect(statement)
-    return super.selectOne(statement, parameters)
+    return this.#send(() => super.selectOne(statement, parameters))
   }
 
   override update<P>(statement: UpdateStatement<P>, parameters: P): Promise<SqlResult> {
     note('mayHaveWritten')
-    return super.update(statement, parameters)
+    return this.#send(() => super.update(statement, parameters))
+  }
+
+  #send<R>(statement: () => Promise<R>): Promise<R> {
+    return isBesideCaller() ? this.#connection.apart(statement) : statement()
   }
 }
 

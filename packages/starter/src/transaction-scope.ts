@@ -5,6 +5,8 @@ import { endsWithin } from '@lockstep/process/async'
 import { warnOnce } from '@lockstep/process/internal'
 import { enclosingBarrier } from '@lockstep/tx/internal'
 import { asyncVariable } from './async-variable.ts'
+import { ambient, asGlobal } from './current-transaction.ts'
+import type { OnlyConnection } from './only-connection.ts'
 
 /** What this service has done in one transaction. */
 export interface TransactionScope {
@@ -29,6 +31,14 @@ export function note(fact: 'hasRead' | 'mayHaveWritten' | 'hasIdempotencyKey'): 
   if (scope !== undefined) scope[fact] = true
 }
 
+/** Whether the calling code is outside its caller's transaction: that of a `Barrier`, or a global one that it has left. */
+export function isBesideCaller(): boolean {
+  if (ambient() !== undefined) return false
+  const scope = currentScope()
+  if (scope?.last === undefined) return enclosingBarrier() !== undefined
+  return asGlobal(scope.transaction) !== undefined
+}
+
 /** Begins or joins the transaction of some work. */
 type Propagate = <R>(work: () => Promise<R>, attributes: TransactionAttributes) => Promise<R>
 
@@ -36,8 +46,14 @@ type Propagate = <R>(work: () => Promise<R>, attributes: TransactionAttributes) 
 export class TransactionScopes {
   readonly #transactions: Transactions<unknown>
   readonly #propagate: Propagate
+  readonly #connection: OnlyConnection
 
-  constructor(transactions: Transactions<unknown>, propagate: Propagate) {
+  constructor(
+    transactions: Transactions<unknown>,
+    connection: OnlyConnection,
+    propagate: Propagate,
+  ) {
+    this.#connection = connection
     this.#transactions = transactions
     this.#propagate = propagate
   }
@@ -54,7 +70,9 @@ export class TransactionScopes {
       scope = currentScope()
       return work()
     }
-    const result = await this.#propagate(() => this.enter(noted, attributes), attributes)
+    const result = await this.#withConnection(attributes, () =>
+      this.#propagate(() => this.#enter(noted, attributes), attributes),
+    )
     if (isApart && scope?.mayHaveWritten === true && !scope.hasIdempotencyKey) {
       barrier.hasCommittedApart = true
       warnOnce(
@@ -64,8 +82,27 @@ export class TransactionScopes {
     return result
   }
 
+  /** Runs the work of a caller's request, which `join` puts into the caller's transaction. */
+  runIn<R>(
+    transaction: unknown,
+    work: () => R | Promise<R>,
+    join: (work: () => Promise<R>) => Promise<R>,
+  ): Promise<R> {
+    return this.#connection.request(transaction, () => join(() => this.#enter(work, {})))
+  }
+
+  #withConnection<R>({ propagation }: TransactionAttributes, work: () => Promise<R>): Promise<R> {
+    const scope = currentScope()
+    const isOpen = scope?.last !== undefined
+    // The later phases of an action have a transaction, but no scope.
+    const isInside = ambient() !== undefined || (isOpen && scope.transaction !== undefined)
+    const suspends = propagation === 'requires-new' || propagation === 'not-supported'
+    if ((isInside && suspends) || isBesideCaller()) return this.#connection.apart(work)
+    return isInside || isOpen ? work() : this.#connection.outermost(work)
+  }
+
   /** Runs work that is already in its transaction. */
-  async enter<R>(work: () => R | Promise<R>, { undoes }: TransactionAttributes): Promise<R> {
+  async #enter<R>(work: () => R | Promise<R>, { undoes }: TransactionAttributes): Promise<R> {
     const transaction = this.#transactions.current()
     const outer = currentScope()
     if (outer?.last !== undefined && outer.transaction === transaction) return await work()
@@ -78,7 +115,9 @@ export class TransactionScopes {
       for (const step of last) await this.#propagate(step, {})
     }
     try {
-      const result = await scopes.run(scope, async () => await work())
+      const result = await scopes.run(scope, () =>
+        this.#connection.holding(transaction, async () => await work()),
+      )
       await end()
       return result
     } catch (error) {

@@ -4,12 +4,15 @@ import { component } from '@lockstep/framework/ioc'
 import { ResponseEntity } from '@lockstep/framework/mvc'
 import { SqlSessionTemplate } from '@lockstep/framework/sql-session'
 import { transactional } from '@lockstep/framework/transactions'
+import { LeasedSnowflake } from '@lockstep/idgen'
 import { type Locks, memoryLocks } from '@lockstep/lock'
+import { systemClock } from '@lockstep/process'
 import { warnings } from '@lockstep/testing/warnings'
 import { Outbox, TxError } from '@lockstep/tx'
 import fc from 'fast-check'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { actionResult, idempotent, locked, Messages, twoPhaseAction } from '../src/index.ts'
+import { wholeService } from './one-connection.ts'
 import { fail, modes, modesAndLocal, noMoney, oneService } from './one-service.ts'
 import { retriesHold } from './retry-cases.ts'
 
@@ -274,5 +277,71 @@ describe('retries', () => {
     const { context } = await oneService(database, 'local', [], { outbox: {} })
     const sending = context.getBean(Messages).send({ id: '1', topic: 'orders', body: 1 })
     await expect(sending).rejects.toMatchObject({ code: 'no-transaction' })
+  })
+})
+
+describe('the only connection', () => {
+  /** Returns a function that moves some of the clocks ahead. No timer fires for that. */
+  function movable(...clocks: readonly ('wall' | 'elapsed')[]) {
+    let aheadMs = 0
+    for (const name of clocks) {
+      const read = systemClock[name]
+      const spy = vi.spyOn(systemClock, name).mockImplementation(() => read() + aheadMs)
+      onTestFinished(() => spy.mockRestore())
+    }
+    return (byMs: number) => void (aheadMs += byMs)
+  }
+
+  test.for(modesAndLocal)('in %s, a method gets an id after 15 s', async (mode) => {
+    const pass = movable('wall', 'elapsed')
+    const { place, act, write, ids, orders } = await wholeService(database, mode)
+    const work = async () => {
+      pass(15_000)
+      await write(await ids.next())
+    }
+    await place(() => act(work))
+    expect(await orders()).toHaveLength(1)
+  })
+
+  test('a method gets an id after the machine has slept for an hour', async () => {
+    const pass = movable('wall')
+    const { place, write, ids, orders } = await wholeService(database, 'local')
+    pass(3_600_000)
+    await place(async () => write(await ids.next()))
+    expect(await orders()).toHaveLength(1)
+  })
+
+  test('the id of a rolled-back method is below the stored mark, and a restart does not wait for that', async () => {
+    const pass = movable('wall', 'elapsed')
+    const { place, ids } = await wholeService(database, 'local')
+    let takenAtMs = Number.POSITIVE_INFINITY
+    const work = async () => {
+      pass(15_000)
+      await ids.next()
+      takenAtMs = systemClock.wall()
+      await fail()
+    }
+    await expect(place(work)).rejects.toBe(noMoney)
+    const mark = `select mark_ms from lockstep_workers where worker_id = ${ids.workerId}`
+    const { rows } = await database.query<{ mark_ms: number }>(mark)
+    expect(Number(rows[0]?.mark_ms)).toBeGreaterThan(takenAtMs)
+    // The first service stays open, so its row is as a crash leaves it.
+    const { context } = await oneService(database, 'local', [], { ids: 'snowflake' })
+    const restarted = context.getBean(LeasedSnowflake)
+    await restarted.next()
+    expect(restarted.workerId).not.toBe(ids.workerId)
+  })
+
+  test('requires-new waits with a warning, and runs if its caller does not await it', async () => {
+    const heard = warnings()
+    const { place, run, write, orders } = await wholeService(database, 'local')
+    let apart: Promise<unknown> | undefined
+    await place(async () => {
+      apart = run(() => write(1), { propagation: 'requires-new' })
+      await vi.waitUntil(() => heard.length > 0, 10_000)
+    })
+    await apart
+    expect(await orders()).toEqual(['1'])
+    expect(heard).toEqual([expect.stringContaining('afterCommit')])
   })
 })

@@ -51,7 +51,8 @@ export function newConnections(connect: () => PostgresConnection): OpenConnectio
 export function pooledConnections(database: SqlClient): OpenConnection {
   const { dialect, connectionsMax } = unwrappedDriver(database)
   if (dialect !== 'postgres' || connectionsMax === 1) {
-    const text = 'each holder needs a connection of its own: give a Pool of pg, or connect'
+    const text =
+      'each holder needs a connection of its own: give a Pool of pg with a max above 1, or connect. For PGlite, use memoryLocks'
     throw new LockError('invalid-option', text)
   }
   const driver = twinOf(database)
