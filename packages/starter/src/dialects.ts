@@ -5,7 +5,6 @@ import { InvalidOptionError } from '@lockstep/process/async'
 import { warn } from '@lockstep/process/internal'
 import {
   type DecisionLog,
-  type GlobalLockOptions,
   mysqlAtResource,
   type MysqlConnection,
   MysqlResource,
@@ -17,7 +16,7 @@ import {
 } from '@lockstep/tx'
 import { enableUnlistedOnDemand } from '@lockstep/tx/internal'
 import { type Following, mysqlOrmPool, postgresOrmPool } from '@lockstep/tx/orm'
-import type { ServiceDatabase } from './options.ts'
+import type { AtSettings, ServiceDatabase } from './options.ts'
 
 /** The name of a service's database among its resources. Decision logs store it. */
 export const databaseResource = 'db'
@@ -46,14 +45,14 @@ export interface Dialect {
 }
 
 /** @throws {InvalidOptionError} for SQLite. */
-export function dialectOf(database: ServiceDatabase, options: GlobalLockOptions = {}): Dialect {
+export function dialectOf(database: ServiceDatabase, options: AtSettings = {}): Dialect {
   const { dialect } = sqlDriver(database)
   if (dialect === 'postgres') return postgres(database as Postgres, options)
   if (dialect === 'mysql') return mysql(database as Mysql, options)
   throw new InvalidOptionError('database must be a pool of pg or mysql2/promise, or a PGlite')
 }
 
-function postgres(pool: Postgres, options: GlobalLockOptions): Dialect {
+function postgres(pool: Postgres, options: AtSettings): Dialect {
   return {
     xa: () => new PostgresResource(pool, options),
     at: () => new PostgresAtResource(pool, options),
@@ -68,7 +67,7 @@ function postgres(pool: Postgres, options: GlobalLockOptions): Dialect {
   }
 }
 
-function mysql(pool: Mysql, options: GlobalLockOptions): Dialect {
+function mysql(pool: Mysql, options: AtSettings): Dialect {
   return {
     xa: () => new MysqlResource(pool, options),
     at({ listed, own } = { listed: [], own: [] }) {

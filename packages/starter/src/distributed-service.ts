@@ -179,10 +179,14 @@ function resourcesOf(
   options: DistributedServiceOptions,
   { pool, actions, fences, keys, outbox }: Parts,
 ): Resources {
-  const { database, modes = defaultModes, services = {}, traceContext, globalLockCheck } = options
+  const { database, modes = defaultModes, services = {}, traceContext } = options
+  const { globalLockCheck, lockWaitMs } = options
   if (Object.hasOwn(services, databaseResource))
     throw new InvalidOptionError(`'${databaseResource}' names the database, so no service can`)
-  const dialect = dialectOf(database, { globalLockCheck })
+  const dialect = dialectOf(database, {
+    globalLockCheck,
+    ...(lockWaitMs !== undefined && { lockWaitMs }),
+  })
   const byMode: Readonly<Record<Mode, () => Resource>> = {
     xa: () => dialect.xa(),
     at: () => dialect.at(atTablesOf(options)),

@@ -4,9 +4,9 @@ import type { Milliseconds } from '@lockstep/process'
 import { option, type OptionRules } from '@lockstep/process/async'
 import type { Observer } from '@lockstep/process/observe'
 import type {
+  AtOptions,
   CoordinatorOptions,
   DecisionLog,
-  GlobalLockOptions,
   Mode,
   RelayOptions,
   Resources,
@@ -53,8 +53,11 @@ export interface TableOptions {
   readonly coordinator?: CoordinatorSettings
 }
 
+/** The options that a service passes on to its AT resource. */
+export type AtSettings = Omit<AtOptions, 'clock'>
+
 /** Options of `distributedService`. */
-export interface DistributedServiceOptions extends TableOptions, GlobalLockOptions {
+export interface DistributedServiceOptions extends TableOptions, AtSettings {
   /** The same in all replicas, and different from that of every other service. It must never change. */
   readonly name: string
   /** The coordinators whose transactions it joins, with their secrets: `{ 'orders-*': secret }`. */
@@ -96,6 +99,7 @@ export const serviceRules: OptionRules<DistributedServiceOptions> = {
   ...tableRules,
   name: option.required(option.text),
   globalLockCheck: option.oneOf('conditions', 'keys'),
+  lockWaitMs: option.duration({ min: 0, max: Number.POSITIVE_INFINITY }),
   callers: objectRule,
   services: objectRule,
   locks: option.having('acquire'),

@@ -7,8 +7,9 @@ import { transactional } from '@lockstep/framework/transactions'
 import { LeasedSnowflake } from '@lockstep/idgen'
 import { type Locks, memoryLocks } from '@lockstep/lock'
 import { systemClock } from '@lockstep/process'
+import { InvalidOptionError } from '@lockstep/process/async'
 import { warnings } from '@lockstep/testing/warnings'
-import { Outbox, TxError } from '@lockstep/tx'
+import { Outbox, PostgresAtResource, TxError } from '@lockstep/tx'
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { actionResult, idempotent, locked, Messages, twoPhaseAction } from '../src/index.ts'
@@ -344,4 +345,22 @@ describe('the only connection', () => {
     expect(await orders()).toEqual(['1'])
     expect(heard).toEqual([expect.stringContaining('afterCommit')])
   })
+})
+
+test('lockWaitMs is validated, and limits the wait of AT for a row', async () => {
+  await expect(oneService(database, 'at', [], { lockWaitMs: -1 })).rejects.toThrow(
+    InvalidOptionError,
+  )
+  const tables = { waits: 'id int primary key, n int' }
+  const { run, update } = await oneService(database, 'at', [], { tables, lockWaitMs: 7 })
+  await database.query('insert into waits values (1, 5)')
+  const resource = new PostgresAtResource(database)
+  const other = await resource.begin({ id: 'other/db', timeoutMs: 60_000 })
+  await other.session.query('update waits set n = 0 where id = 1')
+  await other.changes()
+  await other.prepare()
+  await expect(run(() => update('update waits set n = 1 where id = 1'))).rejects.toThrow(
+    'after 7 ms',
+  )
+  await other.rollback()
 })

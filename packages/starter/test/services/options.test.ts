@@ -39,6 +39,18 @@ describe.skipIf(!hasServer('mariadb'))('a service on MariaDB', () => {
     expect(await context.getBean(Stock).take()).toBe(1)
   })
 
+  test('passes lockWaitMs on to AT', async () => {
+    const database = await newPool()
+    const tables = { stock: 'id int primary key, n int' }
+    const { run, update } = await oneService(database, 'at', [], { tables, lockWaitMs: 7 })
+    await database.query('insert into stock values (1, 5)')
+    const other = await mysqlAtResource(database).begin({ id: 'other/db', timeoutMs: 60_000 })
+    await other.session.query('update stock set n = 0 where id = 1')
+    await expect(run(() => update('update stock set n = 1 where id = 1'))).rejects.toThrow(
+      'after 7 ms',
+    )
+  })
+
   test('spreads its ids over the shards, although each has a millisecond of its own', async () => {
     const { context } = await oneService(await newPool(), 'local', [], { ids: 'snowflake' })
     const ids = context.getBean(LeasedSnowflake)
