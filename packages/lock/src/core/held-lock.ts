@@ -6,6 +6,7 @@ import {
   type Milliseconds,
   setAlarm,
   type Signal,
+  systemClock,
   throwIfAborted,
 } from '@lockstep/process'
 import { onAbort } from '@lockstep/process/internal'
@@ -56,9 +57,12 @@ export class HeldLock {
     if (session !== undefined) this.#watchSession(session.ended)
   }
 
-  /** After a blocked event loop, the holder runs before the timer that watches the expiry. */
+  /**
+   * After a blocked event loop, the holder runs before the timer that watches the expiry. A simulation relies on its
+   * timers alone, because its views read the signal, and looking must not change a run.
+   */
   get signal(): AbortSignal {
-    this.#loseIfExpired()
+    if (this.#requests.clock === systemClock) this.#loseIfExpired()
     return this.#loss.signal
   }
 

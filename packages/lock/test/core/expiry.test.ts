@@ -1,19 +1,17 @@
+import { systemClock } from '@lockstep/process'
 import { warnings } from '@lockstep/testing/warnings'
 import { VirtualTime } from '@lockstep/testing/virtual-time'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { type ClientOptions, StoredLocks } from '../../src/core/stored-locks.ts'
 import { MemoryLockStore } from '../../src/memory/memory-lock-store.ts'
 
 /** `block` lets the TTL pass as a blocked event loop does: no timer fires. */
 function blockable(options: ClientOptions = {}) {
-  const time = new VirtualTime()
+  const elapsed = systemClock.elapsed.bind(systemClock)
   let blockedMs = 0
-  const clock = {
-    wall: () => time.wall(),
-    elapsed: () => time.elapsed() + blockedMs,
-    sleep: time.sleep.bind(time),
-  }
-  const locks = new StoredLocks({ ...options, store: new MemoryLockStore(time), clock })
+  const spy = vi.spyOn(systemClock, 'elapsed').mockImplementation(() => elapsed() + blockedMs)
+  onTestFinished(() => spy.mockRestore())
+  const locks = new StoredLocks({ ...options, store: new MemoryLockStore(new VirtualTime()) })
   onTestFinished(() => locks.close())
   return { locks, block: async () => (blockedMs += 10_000) }
 }
@@ -25,6 +23,16 @@ test('after a blocked event loop, the signal agrees with isHeld, and the store i
   await block()
   expect([lock.isHeld(), lock.signal.reason]).toMatchObject([false, { code: 'lost' }])
   expect(await locks.holderOf('tea')).toBeUndefined()
+})
+
+test('with a simulated clock, reading the signal changes nothing', async () => {
+  const { locks, block } = blockable({
+    clock: { ...systemClock, elapsed: () => systemClock.elapsed() },
+  })
+  const lock = await locks.acquire('tea')
+  await block()
+  expect([lock.isHeld(), lock.signal.aborted]).toEqual([false, false])
+  await lock.release()
 })
 
 test('using resolves although its lock has expired, and warns once', async () => {
