@@ -60,11 +60,12 @@ async function undoUnreported(transaction: RollbackTransaction): Promise<TxError
   } catch (error) {
     if (!(error instanceof TxError) || error.code !== 'dirty-write') throw error
     await transaction.run(`rollback to ${savepoint}`)
-    const all = new DirtyRows('keep', found.all)
+    const trial = new DirtyRows('keep')
     // A trial finds the other dirty rows. If a constraint ends it early, those found so far are reported.
-    await transaction.undo(all).catch(() => undefined)
+    await transaction.undo(trial).catch(() => undefined)
     await transaction.run(`rollback to ${savepoint}`)
-    await transaction.report.write(all.all)
+    for (const row of found.all) trial.add(row)
+    await transaction.report.write(trial.all)
     return error
   }
 }

@@ -174,6 +174,18 @@ function mustSucceed({ during, after, trigger, dirtyWriteCheck }: Case): boolean
   )
 }
 
+/** A row that has all its old values again counts as restored, with a warning. */
+async function expectTwins(run: Run, hasWarned: boolean): Promise<void> {
+  const isCompared = (await run.rows()).map(
+    (row, at) =>
+      !run.invisible.has(at + 1) &&
+      !(hasWarned && isDeepStrictEqual(row, run.firstRows.get(at + 1))),
+  )
+  const rowsOf = async (suffix: string) =>
+    (await run.comparable(suffix)).filter((_, at) => isCompared[at])
+  expect(await rowsOf(''), 'as if AT had never run').toEqual(await rowsOf('_twin'))
+}
+
 async function check(database: LivingDatabase, run: Run, given: Case, heard: readonly unknown[]) {
   const resource = () => database.at(0, { dirtyWriteCheck: given.dirtyWriteCheck })
   const rollBack = (id: string) =>
@@ -187,26 +199,18 @@ async function check(database: LivingDatabase, run: Run, given: Case, heard: rea
     for (const one of given.after) await run.apply(one)
     const [reportedRows, warned] = [await run.rows(), heard.length]
     const outcome = await rollBack(id)
-    if (outcome !== 'dirty-write') {
-      expect(outcome).toBe('rolled-back')
-      const [rows, twins] = [await run.comparable(), await run.comparable('_twin')]
-      for (const [at, row] of (await run.rows()).entries()) {
-        // A row that has all its old values again counts as restored, with a warning.
-        const isSetBack = heard.length > warned && isDeepStrictEqual(row, run.firstRows.get(at + 1))
-        if (!run.invisible.has(at + 1) && !isSetBack)
-          expect(rows[at], 'as if AT had never run').toEqual(twins[at])
-      }
-      return
-    }
+    if (outcome === 'rolled-back') return await expectTwins(run, heard.length > warned)
+    expect([outcome, await run.rows()]).toEqual(['dirty-write', reportedRows])
     expect(mustSucceed(given), 'a needless dirty write').toBe(false)
-    expect(await run.rows()).toEqual(reportedRows)
     for (const one of given.later) await run.apply(one)
     const lastRows = await run.rows()
     expect([await rollBack(id), await run.rows()], 'until resolve').toEqual([outcome, lastRows])
     await resource().resolve(id, 'keep')
-    const isAlone = [...given.during, ...given.after].every((one) => one.id === 1)
-    if (isAlone) expect(await run.rows(), 'after keep').toEqual(lastRows)
-    expect(await resource().prepared(id)).toEqual([])
+    // If the branch has changed both rows, the other one may be restored.
+    const ids = new Set(given.during.map((one) => one.id))
+    const kept = (await run.rows()).filter((row, at) => isDeepStrictEqual(row, lastRows[at]))
+    expect(kept.length, 'after keep').toBeGreaterThanOrEqual(ids.size === 1 ? 2 : 1)
+    return expect(await resource().prepared(id)).toEqual([])
   } finally {
     await resource().resolve(id, 'keep')
   }
@@ -215,31 +219,34 @@ async function check(database: LivingDatabase, run: Run, given: Case, heard: rea
 /** `runs` is the number of seeded cases. */
 export function neverRanHolds(database: LivingDatabase, runs: number): void {
   const isLong = process.env['LOCKSTEP_LONG'] === '1'
-  const title =
-    'a rollback leaves the rows as if AT had never run, or reports a dirty write until resolve'
-  test(title, { timeout: isLong ? 1_800_000 : 120_000 }, async () => {
-    const [heard, created] = [warnings(), new Set<string>()]
-    const property = fc.asyncProperty(casesOf(database), async (given) => {
-      const table = `never${given.trigger}_${Number(given.hasTime)}`
-      for (const name of [table, `${table}_twin`]) {
-        if (!created.has(table)) await createTable(database, name, given)
-        const rows = [1, 2].map((id) => `(${id}, 10, 'new', '0', 0, '2020-01-01')`).join()
-        await send(
-          database,
-          database.plain(),
-          `delete from ${name}`,
-          `insert into ${name} values ${rows}`,
-        )
-      }
-      if (!created.has(table)) await database.enable([table])
-      created.add(table)
-      await check(database, new Run(database, table), given, heard)
-    })
-    await fc.assert(property, {
-      ...(isLong ? { numRuns: 2_000 } : { numRuns: runs, seed: 1 }),
-      examples: examplesIn(database).map((one) => [one]),
-    })
-  })
+  const options = { timeout: isLong ? 1_800_000 : 120_000 }
+  test(
+    'a rollback leaves the rows as if AT had never run, or reports a dirty write',
+    options,
+    async () => {
+      const [heard, created] = [warnings(), new Set<string>()]
+      const property = fc.asyncProperty(casesOf(database), async (given) => {
+        const table = `never${given.trigger}_${Number(given.hasTime)}`
+        for (const name of [table, `${table}_twin`]) {
+          if (!created.has(table)) await createTable(database, name, given)
+          const rows = [1, 2].map((id) => `(${id}, 10, 'new', '0', 0, '2020-01-01')`).join()
+          await send(
+            database,
+            database.plain(),
+            `delete from ${name}`,
+            `insert into ${name} values ${rows}`,
+          )
+        }
+        if (!created.has(table)) await database.enable([table])
+        created.add(table)
+        await check(database, new Run(database, table), given, heard)
+      })
+      await fc.assert(property, {
+        ...(isLong ? { numRuns: 2_000 } : { numRuns: runs, seed: 1 }),
+        examples: examplesIn(database).map((one) => [one]),
+      })
+    },
+  )
 }
 
 function examplesIn({ dialect }: LivingDatabase): readonly Case[] {
