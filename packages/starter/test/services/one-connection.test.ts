@@ -72,6 +72,20 @@ for (const kind of ['postgres', 'mariadb'] as const)
       expect(await orders()).toEqual(['1'])
     })
 
+    test.for(modesAndLocal)('in %s, a method can run a Barrier within another', async (mode) => {
+      const database = await poolOfOne(server)
+      const { place, write, insert, orders } = await wholeService(database, mode)
+      const fences = new SqlFences(database)
+      await fences.create()
+      const barrier = new Barrier(fences)
+      await place(async () => {
+        await insert(1)
+        await barrier.run('outer', () => barrier.run('inner', async () => 'done'))
+      })
+      await write(2)
+      expect(await orders()).toEqual(['1', '2'])
+    })
+
     test('a Barrier can use the template', async () => {
       const database = await poolOfOne(server)
       const { write, orders } = await wholeService(database, 'tcc')

@@ -1,5 +1,6 @@
 /** Lets transactions that begin within the work of a `Barrier` find it, and find a connection. */
 import { type SqlClient, sqlDriver } from '@lockstep/drivers'
+import { withOverflow } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { Deadline, Semaphore } from '@lockstep/process/async'
 import { asyncLocalStorage, type AsyncVariable } from '@lockstep/process/internal'
@@ -39,8 +40,11 @@ export async function inBarrierScope<Value>(
   work: (scope: BarrierScope) => Promise<Value>,
 ): Promise<Value> {
   const scope = { hasCommittedApart: false }
-  const run = (): Promise<Value> => scopes?.run(scope, () => work(scope)) ?? work(scope)
-  const slots = slotsByDriver.get(Object(resourceDrivers.get(fences)))
+  const driver = resourceDrivers.get(fences)
+  const inScope = (): Promise<Value> => scopes?.run(scope, () => work(scope)) ?? work(scope)
+  // The caller may be a transactional method or another barrier, and hold a pool's only connection.
+  const run = (): Promise<Value> => (driver?.isPool ? withOverflow(driver, inScope) : inScope())
+  const slots = driver && slotsByDriver.get(driver)
   if (slots === undefined || enclosingBarrier() !== undefined) return await run()
   const late = (): TxError =>
     new TxError('timed-out', `other barriers have kept their connections for ${timeoutMs} ms`)
