@@ -31,8 +31,9 @@ describe.skipIf(!hasServer('postgres'))('the transfers that the lessons show', (
   beforeAll(async () => {
     const settings = { fsync: 'off', max_prepared_transactions: '8' }
     server = await startServer('postgres', { settings })
+    // `end` resolves before the sockets have closed, so the server's shutdown may still reach them.
     const poolOf = (name: string) =>
-      new Pool({ connectionString: server.url.replace(/postgres$/, name) })
+      new Pool({ connectionString: server.url.replace(/postgres$/, name) }).on('error', () => {})
     banks = { east: poolOf('postgres'), north: poolOf('north'), west: poolOf('west') }
     for (const name of ['north', 'west']) await banks.east.query(`create database ${name}`)
     for (const bank of Object.values(banks)) await new SqlFences(bank).create()
