@@ -40,7 +40,12 @@ import { KeyTable, keyTable } from './key-table.ts'
 import { Messages, messagesResource, relayOf, waitingMessages } from './messages.ts'
 import { MethodLocks } from './method-locks.ts'
 import { OnlyConnection } from './only-connection.ts'
-import { defaultModes, type DistributedServiceOptions, serviceRules } from './options.ts'
+import {
+  atSettingsOf,
+  defaultModes,
+  type DistributedServiceOptions,
+  serviceRules,
+} from './options.ts'
 import { RemoteServices } from './remote-services.ts'
 import { serviceAspect } from './service-aspect.ts'
 import { ServiceTemplate } from './service-template.ts'
@@ -112,7 +117,7 @@ export function distributedService(given: DistributedServiceOptions): Configurat
       { condition: onMissingBean('autoProxyCreator'), beans: [autoProxyCreator()] },
     ],
     beans: [
-      beanMethod(Tables, [], () => createTables(options).then(() => ({}))),
+      beanMethod(Tables, [], () => prepareDatabase(options).then(() => ({}))),
       existing(SqlSessionTemplate, sql),
       ...transactionBeans(options, resources, local, connection),
       ...callerBeans(options, resources),
@@ -127,6 +132,12 @@ export function distributedService(given: DistributedServiceOptions): Configurat
       ...cleanupBeans(options, parts),
     ],
   }
+}
+
+/** A coordinator checks its resources when it opens, but a service may have none. */
+async function prepareDatabase(options: DistributedServiceOptions): Promise<void> {
+  if (options.modes?.includes('at') === true) await dialectOf(options.database).at().check?.()
+  await createTables(options)
 }
 
 function partsOf(options: DistributedServiceOptions): Parts {
@@ -180,13 +191,9 @@ function resourcesOf(
   { pool, actions, fences, keys, outbox }: Parts,
 ): Resources {
   const { database, modes = defaultModes, services = {}, traceContext } = options
-  const { globalLockCheck, lockWaitMs } = options
   if (Object.hasOwn(services, databaseResource))
     throw new InvalidOptionError(`'${databaseResource}' names the database, so no service can`)
-  const dialect = dialectOf(database, {
-    globalLockCheck,
-    ...(lockWaitMs !== undefined && { lockWaitMs }),
-  })
+  const dialect = dialectOf(database, atSettingsOf(options))
   const byMode: Readonly<Record<Mode, () => Resource>> = {
     xa: () => dialect.xa(),
     at: () => dialect.at(atTablesOf(options)),

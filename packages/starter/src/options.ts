@@ -2,6 +2,7 @@ import type { MysqlPool, PgliteClient, PostgresPool } from '@lockstep/drivers'
 import type { Locks } from '@lockstep/lock'
 import type { Milliseconds } from '@lockstep/process'
 import { option, type OptionRules } from '@lockstep/process/async'
+import { lenient } from '@lockstep/process/internal'
 import type { Observer } from '@lockstep/process/observe'
 import type {
   AtOptions,
@@ -95,11 +96,31 @@ export const tableRules: OptionRules<TableOptions> = {
   coordinator: objectRule,
 }
 
+/** Earlier releases ignored these, so a wrong value causes only a warning. */
+const atRules = {
+  lockWaitMs: lenient(option.duration({ min: 0, max: Number.POSITIVE_INFINITY })),
+  dirtyWriteCheck: lenient(option.oneOf('columns', 'rows')),
+}
+
+/** The valid options for the AT resource. */
+export function atSettingsOf({
+  globalLockCheck,
+  lockWaitMs,
+  dirtyWriteCheck,
+}: AtSettings): AtSettings {
+  const isWait = lockWaitMs !== undefined && atRules.lockWaitMs(lockWaitMs) === undefined
+  return {
+    globalLockCheck,
+    ...(isWait && { lockWaitMs }),
+    ...(dirtyWriteCheck === 'rows' && { dirtyWriteCheck }),
+  }
+}
+
 export const serviceRules: OptionRules<DistributedServiceOptions> = {
   ...tableRules,
   name: option.required(option.text),
   globalLockCheck: option.oneOf('conditions', 'keys'),
-  lockWaitMs: option.duration({ min: 0, max: Number.POSITIVE_INFINITY }),
+  ...atRules,
   callers: objectRule,
   services: objectRule,
   locks: option.having('acquire'),

@@ -5,7 +5,7 @@ import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { mysqlAtResource } from '@lockstep/tx'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { twoPhaseAction } from '../../src/index.ts'
-import { modes, modesAndLocal, oneService } from '../one-service.ts'
+import { fail, modes, modesAndLocal, noMoney, oneService } from '../one-service.ts'
 import { newDatabase, poolAt } from './two-services.ts'
 
 describe.skipIf(!hasServer('mariadb'))('a service on MariaDB', () => {
@@ -49,6 +49,24 @@ describe.skipIf(!hasServer('mariadb'))('a service on MariaDB', () => {
     await expect(run(() => update('update stock set n = 1 where id = 1'))).rejects.toThrow(
       'after 7 ms',
     )
+  })
+
+  test.for([
+    ['columns', 5],
+    ['rows', 0],
+  ] as const)('passes the dirtyWriteCheck %s on to AT', async ([dirtyWriteCheck, n]) => {
+    const database = await newPool()
+    const tables = { stock: 'id int primary key, n int, note int' }
+    const options = { tables, dirtyWriteCheck, observer: { onEvent() {} } }
+    const { run, update } = await oneService(database, 'at', [], options)
+    await database.query('insert into stock values (1, 5, 0)')
+    const work = async () => {
+      await update('update stock set n = 0')
+      await database.query('update stock set note = 1')
+      await fail()
+    }
+    await expect(run(work)).rejects.toBe(noMoney)
+    expect((await database.query('select n from stock'))[0]).toEqual([{ n }])
   })
 
   test('spreads its ids over the shards, although each has a millisecond of its own', async () => {

@@ -1,7 +1,7 @@
 import { type PostgresClient, postgresLiteral, type SqlDriver } from '@lockstep/drivers'
 import { withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
-import { Semaphore } from '@lockstep/process/async'
+import { messageOf, Semaphore } from '@lockstep/process/async'
 import { warn } from '@lockstep/process/internal'
 import { withQueryTimeout } from '../../local/query-timeout.ts'
 import { withBranchDeadline } from '../../local/connection.ts'
@@ -83,6 +83,8 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     tables: readonly string[],
   ): Promise<void> {
     await enableTables(statementsOn(database), tables)
+    // A `Service` checks nothing at its start. A bundled migration needs no parser, so this does not refuse.
+    await loadParser().catch((error: unknown) => warn(messageOf(error)))
     forgetPlans()
   }
 
