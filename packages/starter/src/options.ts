@@ -8,6 +8,7 @@ import type {
   AtOptions,
   CoordinatorOptions,
   DecisionLog,
+  GlobalLockOptions,
   Mode,
   RelayOptions,
   Resources,
@@ -58,7 +59,10 @@ export interface TableOptions {
 export type AtSettings = Omit<AtOptions, 'clock'>
 
 /** Options of `distributedService`. */
-export interface DistributedServiceOptions extends TableOptions, AtSettings {
+export interface DistributedServiceOptions
+  extends TableOptions,
+    GlobalLockOptions,
+    Pick<AtOptions, 'lockWaitMs' | 'dirtyWriteCheck'> {
   /** The same in all replicas, and different from that of every other service. It must never change. */
   readonly name: string
   /** The coordinators whose transactions it joins, with their secrets: `{ 'orders-*': secret }`. */
