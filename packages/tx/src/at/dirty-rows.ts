@@ -7,9 +7,9 @@ export type Resolution = 'keep' | 'restore'
 /** Names a row. */
 export type RowName = Pick<RowChange, 'table' | 'key'>
 
-/** The rules of one pass over a branch's undo records. They collect the rows with a dirty write. */
+/** The rules of one rollback. They collect the rows with a dirty write. */
 export class DirtyRows implements AtRules {
-  /** Without one, the first dirty write ends the pass. */
+  /** Without one, the first dirty write ends the rollback. */
   readonly resolution: Resolution | undefined
   readonly #rules: AtRules
   readonly #rows = new Map<string, RowName>()
@@ -21,6 +21,12 @@ export class DirtyRows implements AtRules {
     for (const row of known) this.add(row)
   }
 
+  /** Whether the rollback must wait for an operator. */
+  get isRefusing(): boolean {
+    return this.resolution === undefined && this.#rows.size > 0
+  }
+
+  /** In the order in which they were added. */
   get all(): readonly RowName[] {
     return [...this.#rows.values()]
   }

@@ -15,8 +15,8 @@ export type ColumnRole =
   | 'plain'
   /** The database sets it at every update, so its value belongs to the latest writer. */
   | 'automatic'
-  /** The database sets it to the exact time at some updates. A time that nobody has replaced is restored. */
-  | 'conditional'
+  /** The same for an exact time, which shows if a writer has bypassed that. The old time is then restored. */
+  | 'exact-time'
   /** The database counts the row's updates in it. */
   | 'counter'
   /** A trigger may have acted on its value for the other writer. An update that has changed it is never merged. */
@@ -50,7 +50,7 @@ function mergedValue(
   const byRole: Record<ColumnRole, string | undefined> = {
     plain: now === after ? before : undefined,
     automatic: now,
-    conditional: now === after ? before : now,
+    'exact-time': now === after ? before : now,
     counter: [before, after, now].every((one) => /^-?\d{1,19}$/.test(one))
       ? String(BigInt(before) + BigInt(now) - BigInt(after))
       : undefined,

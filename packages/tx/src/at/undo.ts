@@ -68,7 +68,7 @@ export function dirtyWrite({ table, key }: RowChange): TxError {
 /** Adds to a `dirty-write` the call that settles it. Other errors stay as they are. */
 export function withRemedy(error: unknown, branch: string): unknown {
   if (!(error instanceof TxError) || error.code !== 'dirty-write') return error
-  const text = `${error.message}. Call resolve('${branch}', 'keep'), or 'restore' to overwrite the row`
+  const text = `${error.message}. Call resolve('${branch}', 'keep'), or 'restore' to overwrite every dirty row`
   return new TxError('dirty-write', text)
 }
 

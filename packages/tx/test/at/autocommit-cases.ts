@@ -147,7 +147,7 @@ function rollbacks(database: AtDatabase): void {
     const id = await promised(at, spend)
     await rows('update wallet set money = 100 where id = 2')
     expect([await undo(at, id), await moneyIn(database)]).toEqual(['rolled-back', [100, 100]])
-    expect(heard).toEqual([expect.stringContaining('its old values')])
+    expect(heard).toEqual([expect.stringContaining('the old values')])
   })
 
   test.each([0, 1])(

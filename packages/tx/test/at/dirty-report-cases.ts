@@ -34,6 +34,7 @@ const pay = "update % set state = 'paid'"
 export function dirtyReportsHold(database: LivingDatabase): void {
   describe('a dirty write', () => {
     reportsLast(database)
+    reportsAreComplete(database)
     comparisonsHold(database)
   })
 
@@ -120,6 +121,60 @@ function reportsLast(database: LivingDatabase): void {
   })
 }
 
+function reportsAreComplete(database: LivingDatabase): void {
+  const [hold1, pay2] = ["update % set state = 'held' where id = 1", `${pay} where id = 2`]
+
+  test('is stored although the undo of another row would violate a constraint', async () => {
+    const { plain, hold, states, recover } = await orders(database)
+    await plain('create unique index %_note on % (note)', "update % set note = 'a' where id = 3")
+    const { id } = await hold(`${pay} where id = 1`, "update % set note = 'b' where id = 3")
+    await plain(hold1, "update % set note = 'a' where id = 2")
+    await expect(recover(id)).rejects.toMatchObject(dirtyWrite)
+    await plain(`${pay} where id = 1`, 'update % set note = null where id = 2')
+    await expect(recover(id)).rejects.toMatchObject(dirtyWrite)
+    await database.at(0).resolve(id, 'keep')
+    expect(await states()).toEqual(['paid', 'new', 'new'])
+  })
+
+  test('gains the rows that a later recovery finds', async () => {
+    const { plain, hold, states, recover } = await orders(database)
+    const { id } = await hold(pay)
+    await plain(hold1)
+    await expect(recover(id)).rejects.toMatchObject(dirtyWrite)
+    await plain(hold1.replace('1', '2'))
+    await expect(recover(id)).rejects.toThrow(/the row \(?1.*the row \(?2/)
+    await plain(pay2)
+    await database.at(0).resolve(id, 'keep')
+    expect(await states()).toEqual(['held', 'paid', 'new'])
+  })
+
+  test('counts a thousand rows, and keeps them all', async () => {
+    const { plain, hold, states, recover } = await orders(database)
+    const more = Array.from({ length: 998 }, (_, at) => `(${at + 4}, 'new', null)`)
+    await plain(`insert into % values ${more.join()}`)
+    const { id } = await hold(pay)
+    await plain("update % set state = 'held'")
+    await expect(recover(id)).rejects.toThrow('and 996 more')
+    await plain(pay)
+    await database.at(0).resolve(id, 'keep')
+    expect(new Set(await states())).toEqual(new Set(['paid']))
+  })
+
+  test('is not resolved by a mistyped choice or branch', async () => {
+    const [heard, at] = [warnings(), database.at(0)]
+    const { plain, hold, recover } = await orders(database)
+    const { id } = await hold(pay)
+    await plain(hold1)
+    await expect(at.resolve(id, 'Restore' as 'restore')).rejects.toMatchObject({
+      code: 'invalid-option',
+    })
+    await at.resolve(`${id}\n`, 'keep')
+    await expect(recover(id)).rejects.toMatchObject(dirtyWrite)
+    await at.resolve(id, 'keep')
+    expect(heard).toEqual([expect.stringContaining('has no branch')])
+  })
+}
+
 function comparisonsHold(database: LivingDatabase): void {
   test.each([
     ['columns', 'rolled-back', 'new'],
@@ -144,7 +199,7 @@ function comparisonsHold(database: LivingDatabase): void {
     const { id } = await hold(pay)
     await plain("update % set state = 'new' where id < 3")
     expect([await recover(id), await states()]).toEqual(['rolled-back', ['new', 'new', 'new']])
-    expect(heard).toEqual([expect.stringContaining('and 1 more')])
+    expect(heard).toEqual([expect.stringContaining('the row')])
   })
 
   test('is any change under a trigger that came after the branch', async () => {
@@ -153,9 +208,12 @@ function comparisonsHold(database: LivingDatabase): void {
     const trigger = {
       mysql: 'before update on % for each row set new.note = new.state',
       sqlite: 'after update of id on % begin update % set note = new.state; end',
-      postgres:
-        'before update on % for each row execute function suppress_redundant_updates_trigger()',
+      postgres: 'before update on % for each row execute function %_note()',
     }[database.dialect]
+    if (database.dialect === 'postgres')
+      await plain(
+        'create function %_note() returns trigger language plpgsql as $$ begin new.note := new.state; return new; end $$',
+      )
     await plain(`create trigger %_late ${trigger}`, "update % set note = 'a gift'")
     await expect(recover(id)).rejects.toMatchObject(dirtyWrite)
     await database.at(0).resolve(id, 'keep')

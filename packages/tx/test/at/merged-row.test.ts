@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { mergedRow } from '../../src/at/merged-row.ts'
 
-const roles = ['plain', 'plain', 'automatic', 'conditional', 'counter', 'unmergeable'] as const
+const roles = ['plain', 'plain', 'automatic', 'exact-time', 'counter', 'unmergeable'] as const
 
 // Each character is the value of one column. The row began as 000000.
 test.each([
@@ -15,7 +15,7 @@ test.each([
   ],
   ['a change that was set back in part is a dirty write', '110000', '010000', undefined],
   ["the other writer's times stay", '101100', '122200', '022200'],
-  ['of equal times, only the conditional one is restored', '101100', '121100', '021000'],
+  ['of equal times, only the exact one is restored', '101100', '121100', '021000'],
   ["a counter keeps only the other writer's updates", '100020', '120050', '020030'],
   ['a counter that is not a number is a dirty write', '100020', '1200x0', undefined],
   ['a change that a trigger has read is not merged', '000001', '020001', undefined],

@@ -180,6 +180,17 @@ function mergesHold(database: LivingDatabase): void {
     expect(await timeOf(1)).toEqual(time)
   })
 
+  test('a time that the branch has assigned is data, also in an automatic column', async () => {
+    const { hold, plain, timeOf } = await articles(database)
+    if (dialect === 'postgres')
+      await plain(triggerWith('if new.n <> old.n then new.update_time := now(); end if'))
+    const first = await timeOf(1)
+    const { end } = await hold("update % set update_time = '2100-01-01' where id = 1")
+    await plain(`${rename}, update_time = update_time`)
+    await end('rollback')
+    expect(await timeOf(1)).toEqual(first)
+  })
+
   test('rows are merged after migrations', async () => {
     const { hold, other, expectSame } = await articles(database)
     const { end } = await hold('update % set price = 2', sell)
@@ -253,10 +264,34 @@ function postgresTriggersHold(database: LivingDatabase): void {
     await expectSame()
   })
 
+  test.each([
+    'suppress_redundant_updates_trigger()',
+    "tsvector_update_trigger(words, 'pg_catalog.simple', 名)",
+  ])('rows are merged under %s', async (call) => {
+    const { hold, plain, other, expectSame } = await articles(database)
+    await plain(
+      'alter table % add words tsvector',
+      triggerWith('null').replace('execute function %_touch()', `execute function ${call}`),
+    )
+    const { end } = await hold(sell)
+    await other(rename)
+    await end('rollback')
+    await expectSame()
+  })
+
+  test('a time in seconds that a trigger sets at some updates means whole rows', async () => {
+    const { at, hold, plain } = await articles(database, 0)
+    await plain(triggerWith('if new.n <> old.n then new.update_time := now(); end if'))
+    const { id, end } = await hold(sell)
+    await plain(rename)
+    await expect(end('rollback')).rejects.toMatchObject(dirtyWrite)
+    await at.resolve(id, 'keep')
+  })
+
   const byArgument = 'new := json_populate_record(new, json_build_object(tg_argv[0], now()))'
   test.each([
     ['/* ; new.n := 1 */ new."update_time" := clock_timestamp()', '', {}],
-    ['if new.名 = new.名 then new.update_time := current_timestamp; end if', '', {}],
+    ['if new is distinct from old then new.update_time := current_timestamp; end if', '', {}],
     ['if new.n < 100 then new.update_time := current_timestamp; end if', '', undefined],
     ['select now() into new.update_time', '', {}],
     [byArgument, 'update_time', undefined],

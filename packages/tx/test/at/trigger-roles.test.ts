@@ -16,7 +16,7 @@ const triggerOf = (body: string, more: Partial<Trigger> = {}): Trigger => ({
   isBeforeRow: true,
   ...more,
 })
-const letters = { plain: '-', automatic: 'a', conditional: 't', counter: 'c', unmergeable: 'X' }
+const letters = { plain: '-', automatic: 'a', 'exact-time': 't', counter: 'c', unmergeable: 'X' }
 const rolesOf = (...triggers: readonly Trigger[]) =>
   rolesUnder(triggers, columns)
     .map((role) => letters[role])
@@ -24,28 +24,46 @@ const rolesOf = (...triggers: readonly Trigger[]) =>
 const stamp = 'NEW."At" = now()'
 const when = (condition: string) => ({ when: `(${guard} AND (${condition}))` })
 
-// A letter for each column: automatic, a conditional time, a counter, or unmergeable.
+// A letter for each column: automatic, an exact time, a counter, or unmergeable.
 test.each<[string, string, Partial<Trigger>?]>([
-  ['--a-', stamp],
-  ['--a-', `/* ; new.n := 1 */ ${stamp} -- new.n\n`],
+  ['--t-', stamp],
+  ['--t-', `/* ; new.n := 1 */ ${stamp} -- new.n\n`],
+  ['--a-', `new."At" := date_trunc('hour', now())`],
+  [
+    '--t-',
+    `if (new is distinct from old and new."At" is not distinct from old."At") then ${stamp}; end if`,
+  ],
+  ['--t-', `if new."At" = old."At" then ${stamp}; end if`],
+  ['----', `if new."At" != old."At" then ${stamp}; end if`],
+  ['----', `if new.n = old.n then ${stamp}; end if`],
+  ['---X', 'if new.day = old.day then new.day := now(); end if'],
+  ['--t-', stamp, when('pg_trigger_depth() = 0')],
+  ['---a', "if TG_OP = 'UPDATE' then new.day := now(); end if"],
+  [
+    '---a',
+    "if tg_op = 'INSERT' then new.n := 0; elsif tg_op = 'UPDATE' then new.day := now(); end if",
+  ],
+  ['---a', "if (tg_op = 'INSERT') then new.n := 0; else new.day := now(); end if"],
+  ['X--X', "if tg_op = 'INSERT' or new.n = 0 then new.day := now(); end if"],
   ['---a', 'select current_date into strict new.day'],
   ['a---', 'new.n := extract(epoch from now())'],
-  ['c-a-', `new.n := old.n + 1; ${stamp}`],
+  ['c-t-', `new.n := old.n + 1; ${stamp}`],
   ['X---', 'new.n := new.n + 1'],
   ['X---', 'new.n := old.n + 1; new.n := 0'],
   ['aX--', 'new.n := length(new.名)'],
-  ['X-t-', `if new.n = 0 then ${stamp}; end if`],
-  ['X-t-', stamp, when('new.n = 0')],
-  ['--t-', stamp, { hasColumnList: true }],
-  ['--t-', `if new.n <> old.n or (old.名 is distinct from new.名) then ${stamp}; end if`],
-  ['--t-', stamp, when('(old."名")::text IS DISTINCT FROM (new."名")::text')],
-  ['X-t-', `if new.n <> old.n + 1 then ${stamp}; end if`],
-  ['X-t-', `if 1 + new.n <> old.n then ${stamp}; end if`],
-  ['XXt-', `if new.n <> old.名 then ${stamp}; end if`],
+  ['X---', `if new.n = 0 then ${stamp}; end if`],
+  ['X---', stamp, when('new.n = 0')],
+  ['----', stamp, { hasColumnList: true }],
+  ['----', `if new.n <> old.n or (old.名 is distinct from new.名) then ${stamp}; end if`],
+  ['----', stamp, when('(old."名")::text IS DISTINCT FROM (new."名")::text')],
+  ['X---', `if new.n <> old.n + 1 then ${stamp}; end if`],
+  ['X---', `if 1 + new.n <> old.n then ${stamp}; end if`],
+  ['XX--', `if new.n <> old.名 then ${stamp}; end if`],
   ['--X-', `if new.n <> old.n then new."At" := date_trunc('hour', now()); end if`],
   ['---X', 'if new.n <> old.n then new.day := now(); end if'],
-  ['---X', "if tg_op = 'INSERT' then return new; end if; new.day := now()"],
-  ['--ta', `if tg_op = 'INSERT' then ${stamp}; end if; new.day := now()`],
+  ['---a', "if tg_op = 'INSERT' then return new; end if; new.day := now()"],
+  ['X--X', 'if new.n = 0 then return new; end if; new.day := now()'],
+  ['---a', `if new.n <> old.n then ${stamp}; end if; new.day := now()`],
   ['---X', 'new.day := now(); exception when others then null'],
   ['c--a', 'new.day := now(); new.n := old.n + 1', when('old.* IS DISTINCT FROM new.*')],
   [
@@ -56,13 +74,14 @@ test.each<[string, string, Partial<Trigger>?]>([
   ['---X', 'if new is distinct from old then null; else new.day = now(); end if'],
   ['X---', "if new.n < 0 then raise 'too few'; end if"],
   ['X---', "if new.n < 0 then raise 'too few'; end if", { isBeforeRow: false }],
-  [
-    '----',
-    "insert into audit select to_json(new) from x; raise notice 'x'",
-    { isBeforeRow: false },
-  ],
+  ['X---', 'insert into audit values (new.n)', { isBeforeRow: false }],
+  ['X---', 'insert into audit values (1)', { ...when('new.n = 0'), isBeforeRow: false }],
+  ['XXXX', 'insert into audit values (to_json(new))', { isBeforeRow: false }],
+  ['---X', 'new.day := now()', { isBeforeRow: false }],
+  ['XXXX', 'merge into stock using audit on true when matched then delete'],
+  ['XXXX', 'truncate audit'],
   ['-a--', 'new.名 := app_user()', { routines: ["select current_setting('app.user')"] }],
-  ['--a-', `${stamp}; new.other := new.absent`],
+  ['--t-', `${stamp}; new.other := new.absent`],
   ['XXXX', 'new.n := total_of(new)'],
   ['XXXX', 'new.n := "new".n'],
   ['XXXX', 'new.n := (select n from stock)'],

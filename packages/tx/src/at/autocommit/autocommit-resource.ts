@@ -18,15 +18,17 @@ import { type AtOptions, checkAtOptions } from '../../local/lock-wait.ts'
 import { forgetPlans } from '../../local/undecided/plan-cache.ts'
 import type { Resolution } from '../dirty-rows.ts'
 import { drain } from '../drain.ts'
-import { undoOrReport } from '../rollback.ts'
+import { checkResolution, type RollbackTransaction, undoOrReport } from '../rollback.ts'
 import { SweepTimer } from '../sweep-timer.ts'
 import { withRemedy } from '../undo.ts'
 import { AutocommitStatements } from './autocommit-statements.ts'
 import { Catalog } from './catalog.ts'
 import type { Engine, Execute, Table } from './engine.ts'
+import { inspectRecords } from './inspection.ts'
 import { hasLayouts, storeLayout } from './layouts.ts'
 import { undoRecords } from './literal-undo.ts'
 import { dropFormerTriggers } from './renamed-tables.ts'
+import { RowMerger } from './row-merger.ts'
 import { RowQueues } from './row-queues.ts'
 import { storedReportOf } from './stored-report.ts'
 import { dropTriggers, installTriggers, isRecorded } from './triggers.ts'
@@ -188,6 +190,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
    * `restore` overwrites them whole. All other rows of the branch are restored.
    */
   async resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> {
+    await checkResolution(this, branch, dirtyRows)
     await this.#undo(branch, dirtyRows)
   }
 
@@ -225,18 +228,24 @@ export class AutocommitResource<Session> implements Resource<Session> {
     const engine = this.#engine
     const marker = await this.#markers.fence(run, branch)
     if (marker !== 'open') return marker
-    const options = {
-      engine,
-      records: await undoRecordsOf(engine, run, branch, resolution),
-      run: await engine.beginUndo(run),
-      forUpdate: this.#database.dialect.forUpdate,
-      mayMerge: this.#options.dirtyWriteCheck !== 'rows',
+    const records = await undoRecordsOf(engine, run, branch, resolution)
+    const { forUpdate } = this.#database.dialect
+    const connection = { engine, forUpdate, run: await engine.beginUndo(run) }
+    const merger = new RowMerger(connection, this.#options.dirtyWriteCheck !== 'rows')
+    const transaction: RollbackTransaction = {
+      run,
+      report: storedReportOf(run, branch, records),
+      // Recovery inspects a reported branch every second, which must not hold up the rows' writers.
+      inspect: (dirty) =>
+        inspectRecords(
+          dirty.isRefusing ? { ...connection, forUpdate: '' } : connection,
+          records,
+          merger,
+          dirty,
+        ),
+      undo: (dirty) => undoRecords({ ...connection, records, merger, dirty }),
     }
-    const report = storedReportOf(run, branch, options.records)
-    const dirtyWrite = await undoOrReport(
-      { run, report, undo: (dirty) => undoRecords({ ...options, dirty }) },
-      resolution,
-    )
+    const dirtyWrite = await undoOrReport(transaction, resolution)
     if (dirtyWrite !== undefined) return dirtyWrite
     await engine.leaveTraces?.(run, branch)
     await freeLocks(run, branch)

@@ -25,6 +25,7 @@ import { lockingReadIn } from './locking-read.ts'
 import { isPlainRead } from './plain-read.ts'
 import { readAndLock } from './read-locks.ts'
 import type { RowQueues, RowWaiter } from './row-queues.ts'
+import { correctSkippedRows, maySkipRows } from './skipped-rows.ts'
 import { conflictOf, refuseOversized, rowName, type Summary, summaryOf } from './summary.ts'
 import { typedRefusal } from './triggers.ts'
 import type { OnNotEnabled } from './unlisted-tables.ts'
@@ -44,6 +45,7 @@ interface CommitOptions extends AtOptions {
   readonly attempts: Attempts
   /** Whether a new foreign key could make it cascade. */
   readonly checksKeys: boolean
+  readonly skipsRows: boolean
   /** False for `SKIP LOCKED` and `NOWAIT`. */
   readonly waitsInLine: boolean
 }
@@ -131,6 +133,7 @@ export class AutocommitStatements<Session> {
         ...this.#options,
         lockWaitMs: read?.onLocked === 'nowait' ? Math.min(lockWaitMs, nowaitMs) : lockWaitMs,
         attempts: new Attempts(this.#variables),
+        skipsRows: maySkipRows(masked, engine),
         waitsInLine: (read?.onLocked ?? 'wait') === 'wait',
       }
       const mayBePlain = engine.isBaseTable && read === undefined && this.#kept === undefined
@@ -204,7 +207,7 @@ export class AutocommitStatements<Session> {
 
   async #commit<Result>(
     reach: Reach,
-    { attempts, checksKeys, waitsInLine, ...options }: CommitOptions,
+    { attempts, checksKeys, skipsRows, waitsInLine, ...options }: CommitOptions,
     work: (session: Session, run: Statement) => Promise<Result>,
   ): Promise<Result> {
     const { database, engine, queues, id, timeoutMs, clock = systemClock } = this.#options
@@ -227,6 +230,7 @@ export class AutocommitStatements<Session> {
           waiter.join(summary.firstRow)
           throw new TxError('row-locked', 'earlier statements are waiting for this row')
         }
+        if (skipsRows) await this.#correctSkippedRows(run)
         await this.#admit(run, reach, summary)
         taken = summary.firstRow
       }
@@ -293,6 +297,13 @@ export class AutocommitStatements<Session> {
     const { holder, table, key, row } = conflict
     waiter?.join(row, holder)
     throw new TxError('row-locked', `${holder} has changed the row ${key} of ${table}`)
+  }
+
+  #correctSkippedRows(run: Statement): Promise<void> {
+    const { engine, id } = this.#options
+    return engine.withFixedSettings(run, () =>
+      correctSkippedRows(engine, run, id, this.#recorded.position),
+    )
   }
 
   /** Lets the changes of the latest statement commit. */

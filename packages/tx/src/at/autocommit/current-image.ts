@@ -46,7 +46,7 @@ export function whereKey(change: UndoRecord): string {
 }
 
 /** A type does not include its precision. */
-function mayBeWider({ type, recordedType }: RecordedColumn): boolean {
+export function mayBeWider({ type, recordedType }: RecordedColumn): boolean {
   const [, charset] = type.split(' ')
   // In one character set, a text has one literal. The server's comparison might ignore a change of case.
   if (charset !== undefined && recordedType.endsWith(` ${charset}`)) return false

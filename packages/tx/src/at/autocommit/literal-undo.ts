@@ -1,14 +1,12 @@
 import { groupBy } from '@lockstep/process/internal'
 import { TxError } from '../../core/tx-error.ts'
-import type { DirtyRows, RowName } from '../dirty-rows.ts'
-import { mergedRow } from '../merged-row.ts'
+import type { DirtyRows } from '../dirty-rows.ts'
 import { type Image, type RowChange, rowOf, rowsMax } from '../row-change.ts'
 import { soundAtRules } from '../rules.ts'
 import { dirtyWrite, undoChanges, type UndoTransaction, undoWithChildren } from '../undo.ts'
-import { ColumnRoles } from './column-roles.ts'
 import { currentImage, type UndoConnection, whereKey } from './current-image.ts'
 import { type Column, type ForeignKeyColumn, imageOf, keyOf, quoted } from './engine.ts'
-import { findRevertedRecords } from './reverted-records.ts'
+import type { RowMerger } from './row-merger.ts'
 import type { UndoRecord } from './undo-records.ts'
 
 /** The context of one branch's rollback. */
@@ -17,7 +15,7 @@ interface UndoOptions extends UndoConnection {
   readonly records: readonly UndoRecord[]
   /** A dirty row is never merged. */
   readonly dirty: DirtyRows
-  readonly mayMerge: boolean
+  readonly merger: RowMerger
 }
 
 /** A row in which another writer has changed other columns, and the values that it is to get. */
@@ -27,26 +25,19 @@ interface Merge {
 }
 
 /**
- * Undoes a branch's records. Returns the updated rows that another writer has set back whole.
+ * Undoes a branch's records.
  *
  * @throws {TxError} `dirty-write` or `cannot-undo`.
  */
-export async function undoRecords(options: UndoOptions): Promise<readonly RowName[]> {
-  const { run, records, dirty } = options
-  const roles = new ColumnRoles(options)
-  const reverted = await findRevertedRecords(options, records, roles)
-  for (const record of reverted.later) {
-    dirty.add(record)
-    if (dirty.resolution === undefined) throw dirtyWrite(record)
-  }
+export async function undoRecords(options: UndoOptions): Promise<void> {
+  const { run, dirty } = options
   if (dirty.resolution === 'keep') {
     // A row may prove dirty only after its later updates are undone. So a trial run finds the rows to keep.
     await run('savepoint lockstep_trial')
-    await undoChanges(new LiteralUndo(options, roles), dirty)
+    await undoChanges(new LiteralUndo(options), dirty)
     await run('rollback to savepoint lockstep_trial')
   }
-  await undoChanges(new LiteralUndo(options, roles), dirty)
-  return reverted.first.filter((row) => !dirty.has(row))
+  await undoChanges(new LiteralUndo(options), dirty)
 }
 
 /** Reads and restores the rows of one branch. An image is a list of SQL literals, one for each column. */
@@ -56,15 +47,11 @@ class LiteralUndo implements UndoTransaction<UndoRecord> {
   /** The changes of each row that is not fully undone yet, the latest first. */
   readonly #pending: Map<string, readonly UndoRecord[]>
   readonly #columns = new Map<string, readonly Column[]>()
-  readonly #roles: ColumnRoles
-  /** The rows in which another writer's change has stayed so far. */
-  readonly #mergedRows = new Set<string>()
   readonly #merges = new Map<UndoRecord, Merge>()
   #group: readonly RowChange[] = []
 
-  constructor(options: UndoOptions, roles: ColumnRoles) {
+  constructor(options: UndoOptions) {
     this.#options = options
-    this.#roles = roles
     this.#pending = new Map(groupBy(options.records, rowOf))
   }
 
@@ -103,28 +90,12 @@ class LiteralUndo implements UndoTransaction<UndoRecord> {
   /** The row's image, or the after image if the row can be merged. */
   async #comparedImage(change: UndoRecord): Promise<Image> {
     const now = await currentImage(this.#options, change)
-    // The change that stayed has reverted this one. That is a dirty write, which no image must equal.
-    const isMerged = this.#mergedRows.has(rowOf(change))
-    if (isMerged && now === change.before && (await this.#roles.changesData(change)))
-      return `${now} by another writer`
-    if (soundAtRules.undo(change, now) !== 'refuse') return now
-    const merge = await this.#mergeOf(change, now)
-    if (merge === undefined) return now
-    this.#merges.set(change, merge)
-    this.#mergedRows.add(rowOf(change))
+    if (now === null || soundAtRules.undo(change, now) !== 'refuse') return now
+    const { dirty, merger } = this.#options
+    const values = dirty.has(change) ? undefined : await merger.merge(change, now)
+    if (values === undefined) return now
+    this.#merges.set(change, { now, values })
     return change.after
-  }
-
-  async #mergeOf(change: UndoRecord, now: Image): Promise<Merge | undefined> {
-    const { dirty, mayMerge } = this.#options
-    const { before, after, hasGuessedColumns } = change
-    if (before === null || after === null || now === null) return undefined
-    if (!mayMerge || hasGuessedColumns || dirty.has(change)) return undefined
-    const values = mergedRow(
-      { before: before.split(','), after: after.split(','), now: now.split(',') },
-      await this.#roles.of(change),
-    )
-    return values && { now, values }
   }
 
   /** A merged row has never existed, so it may violate a constraint across its columns. Then this returns false. */

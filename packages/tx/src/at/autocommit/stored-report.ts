@@ -23,7 +23,7 @@ export function storedReportOf(
       const names = new Set((await run(`select branch ${own}`, range)).map((row) => row['branch']))
       return records.filter(({ position }) => names.has(prefix + position))
     },
-    async write(rows) {
+    async add(rows) {
       const positions = new Map(records.map((record) => [rowOf(record), record.position]))
       const names = rows.map((row) => `${prefix}${positions.get(rowOf(row))}`)
       for (let start = 0; start < names.length; start += batchSize) {

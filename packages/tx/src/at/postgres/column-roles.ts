@@ -13,12 +13,19 @@ from pg_attribute where attrelid = $1::regclass and attnum > 0 and not attisdrop
 /** The bits of `tgtype`. */
 const [beforeRow, update] = [1 + 2, 16]
 
+const passedColumns = `from pg_attribute
+  where attrelid = tgrelid and strpos(split_part(definition, ' EXECUTE FUNCTION ', 2), quote_literal(attname)) > 0`
+
+/** The functions that come with PostgreSQL get a source with the same reads and writes. */
+const source = `case
+  when lanname = 'plpgsql' then prosrc
+  when prosrc = 'moddatetime' then (select format('begin new.%I := now(); end', attname) ${passedColumns} limit 1)
+  when prosrc like 'tsvector_update_trigger%' then (select string_agg(format('new.%I', attname), ' || ') ${passedColumns})
+  when prosrc = 'suppress_redundant_updates_trigger' then '' end`
+
 /** A partition has copies of its parents' row triggers, but not of their statement triggers. */
 const triggersOf = `
-select case when lanname = 'plpgsql' then prosrc when prosrc = 'moddatetime' then (
-  select format('begin new.%I := now(); end', attname) from pg_attribute
-  where attrelid = tgrelid and definition like '%(' || quote_literal(attname) || ')' limit 1
-) end as source, coalesce(substring(definition from ' WHEN (.*) EXECUTE FUNCTION '), '') as "when",
+select ${source} as source, coalesce(substring(definition from ' WHEN (.*) EXECUTE FUNCTION '), '') as "when",
   tgattr::text <> '' as "hasColumnList", tgtype & ${beforeRow} = ${beforeRow} as "isBeforeRow"
 from pg_trigger t join pg_proc p on p.oid = tgfoid join pg_language l on l.oid = prolang
 cross join pg_get_triggerdef(t.oid) definition

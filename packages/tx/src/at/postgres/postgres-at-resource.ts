@@ -22,7 +22,7 @@ import { type AtOptions, checkAtOptions } from '../../local/lock-wait.ts'
 import { replaceWithTraces, sweepUndone } from '../../local/postgres/rollback-traces.ts'
 import { forgetPlans } from '../../local/undecided/plan-cache.ts'
 import type { Resolution } from '../dirty-rows.ts'
-import { undoOrReport } from '../rollback.ts'
+import { checkResolution, undoOrReport } from '../rollback.ts'
 import { SweepTimer } from '../sweep-timer.ts'
 import { withRemedy } from '../undo.ts'
 import { disableTables } from './disable.ts'
@@ -175,6 +175,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
    * written since.
    */
   async resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> {
+    await checkResolution(this, branch, dirtyRows)
     await this.#undo(branch, dirtyRows)
   }
 
@@ -230,6 +231,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
       dirtyWrite = await undoOrReport(
         {
           run: (sql) => own.query(sql),
+          inspect: (dirty) => undo.inspect(records, dirty),
           undo: (dirty) => undo.undo(records, dirty),
           report: storedReportOf(own, id),
         },

@@ -14,7 +14,7 @@ import type { OwnStatements } from '../../local/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
 import type { DirtyRows, RowName } from '../dirty-rows.ts'
 import { type Image, type RowChange, rowOf } from '../row-change.ts'
-import type { AtRules } from '../rules.ts'
+import { type AtRules, soundAtRules } from '../rules.ts'
 import { dirtyWrite, undoWithChildren } from '../undo.ts'
 import { hiddenChildrenOf, touched } from './hidden-children.ts'
 import { mergedRecord, type Merges, mergesOf } from './merged-records.ts'
@@ -46,13 +46,22 @@ export class PostgresUndo {
     this.#rows = new PostgresRows(connection)
   }
 
+  /** Adds the rows whose images show a dirty write. Returns the updated rows that another writer has set back whole. */
+  async inspect(records: readonly UndoRecord[], dirty: DirtyRows): Promise<readonly RowName[]> {
+    const images = await this.#rows.lock(netChanges(records).filter((row) => !dirty.has(row)))
+    const merges = await this.#mergesOf(records, images, dirty)
+    for (const [change, now] of images)
+      if (!merges.has(rowOf(change)) && soundAtRules.undo(change, now) === 'refuse')
+        dirty.add(change)
+    return setBackRows(images)
+  }
+
   /**
-   * Undoes all changes of a branch. `records` has the latest first. Returns the updated rows that another writer has
-   * set back whole.
+   * Undoes all changes of a branch. `records` has the latest first.
    *
    * @throws {TxError} `dirty-write` if somebody without the global lock has overwritten a change.
    */
-  async undo(records: readonly UndoRecord[], rules: DirtyRows): Promise<readonly RowName[]> {
+  async undo(records: readonly UndoRecord[], rules: DirtyRows): Promise<void> {
     const inserted = netChanges(records).filter(
       ({ before, after }) => before === null && after !== null,
     )
@@ -60,20 +69,22 @@ export class PostgresUndo {
     const hidden = await hiddenChildrenOf(this.#connection, parents)
     if (hidden.length === 0) return await this.#undoRecords(records, rules, new Set())
     await this.#connection.query('savepoint lockstep_hidden')
-    const setBack = await this.#undoRecords(records, rules, new Set())
+    await this.#undoRecords(records, rules, new Set())
     // It is unknown which new row the children refer to, so all new rows of the parent table are treated
     // alike.
-    const staying = touched(hidden, await hiddenChildrenOf(this.#connection, parents)).flatMap(
+    const suspects = touched(hidden, await hiddenChildrenOf(this.#connection, parents)).flatMap(
       ({ parent, table }) =>
-        inserted.filter(
-          (change) =>
-            change.table === parent &&
-            undoWithChildren(change, { table, key: '(hidden from this role)' }, rules) === 'keep',
-        ),
+        inserted.flatMap((change) => (change.table === parent ? { change, table } : [])),
     )
-    if (staying.length === 0) return setBack
+    for (const { change } of suspects) rules.add(change)
+    const staying = suspects.flatMap(({ change, table }) =>
+      undoWithChildren(change, { table, key: '(hidden from this role)' }, rules) === 'keep'
+        ? change
+        : [],
+    )
+    if (staying.length === 0) return
     await this.#connection.query('rollback to savepoint lockstep_hidden')
-    return await this.#undoRecords(records, rules, new Set(staying.map(rowOf)))
+    await this.#undoRecords(records, rules, new Set(staying.map(rowOf)))
   }
 
   /** The rows of `staying` are left as they are. */
@@ -81,7 +92,7 @@ export class PostgresUndo {
     records: readonly UndoRecord[],
     rules: DirtyRows,
     staying: ReadonlySet<string>,
-  ): Promise<readonly RowName[]> {
+  ): Promise<void> {
     const images = await this.#rows.lock(netChanges(records))
     const undoWith = (merges: Merges): Promise<void> =>
       this.#undoRows(
@@ -90,17 +101,18 @@ export class PostgresUndo {
         rules,
         staying,
       )
-    const mergeable = new Map([...images].filter(([row]) => this.#mayMerge && !rules.has(row)))
-    const merges = await mergesOf(this.#connection, records, mergeable)
-    if (merges.size === 0) await undoWith(merges)
-    else {
-      const failure = await this.#attempt(async () => {
-        await undoWith(merges)
-        await this.#connection.query('set constraints all immediate; set constraints all deferred')
-      })
-      if (failure !== undefined) await undoWith(await this.#validMerges(merges, images))
-    }
-    return setBackRows(images).filter((row) => !rules.has(row))
+    const merges = await this.#mergesOf(records, images, rules)
+    if (merges.size === 0) return await undoWith(merges)
+    const failure = await this.#attempt(async () => {
+      await undoWith(merges)
+      await this.#connection.query('set constraints all immediate; set constraints all deferred')
+    })
+    if (failure !== undefined) await undoWith(await this.#validMerges(merges, images))
+  }
+
+  #mergesOf(records: readonly UndoRecord[], images: Images, dirty: DirtyRows): Promise<Merges> {
+    const mergeable = [...images].filter(([row]) => this.#mayMerge && !dirty.has(row))
+    return mergesOf(this.#connection, records, new Map(mergeable))
   }
 
   /**

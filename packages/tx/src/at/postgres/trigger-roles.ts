@@ -44,19 +44,24 @@ const assignments = [
 ].map((pattern) => new RegExp(pattern, 'g'))
 const changeTestOf = (one: string, other: string): RegExp =>
   new RegExp(
-    String.raw`(?<=(?:^|\(|\b(?:if|elsif|and|or|when)) ?)${one} ?(?:<>|!=|is (?:not )?distinct from) ?${other}(?= ?(?:$|\)|(?:then|and|or)\b))`,
+    String.raw`(?<=(?:^|\(|\b(?:if|elsif|and|or|when)) ?)${one} ?(?:<>|!=|=|is (?:not )?distinct from) ?${other}(?= ?(?:$|\)|(?:then|and|or)\b))`,
     'g',
   )
 /** The other writer has left AT's columns as they were, so these tests would have the same result without AT. */
 const columnTest = changeTestOf(String.raw`(?:new|old)#(\d+)`, String.raw`(?:new|old)#\1`)
 const wholeRow = String.raw`(?:(?:new|old)(?:\.\*)?|row ?\((?:new|old)\.\*\))`
 const rowTest = changeTestOf(wholeRow, wholeRow)
-/** Replaces the test that a row has changed at all, which is true of every write that a rollback can see. */
-const rowChanged = '<changed>'
+/** Replaces a test that is true of every update that a rollback can see, such as that the row has changed. */
+const always = '<always>'
+const isEquality = (test: string): boolean => /(?<!!)=| not /.test(test)
+/** A branch for inserts, with the word that ends it. */
+const insertBranch = /\bif \(?<never>\)? ?then (?:(?!\bif\b).)*?\b(elsif|else|end if)\b/g
 /** The condition that `enable` demands. */
 const notUndoing = "current_setting('lockstep.undoing'::text, true) IS DISTINCT FROM 'true'::text"
+/** In these two cases, an update leaves a time to its writer, as `ON UPDATE CURRENT_TIMESTAMP` does. */
+const exceptionsFor = (column: number): RegExp =>
+  new RegExp(String.raw`<same ${column}>|pg_trigger_depth ?\(\) ?(?:= ?0|< ?1)\b`, 'g')
 const changing = /\b(?:update|merge|delete|truncate|execute)\b/
-const rejecting = /\bassert\b|\braise\b(?! (?:debug|log|info|notice|warning)\b)/
 const querying = /\btable\b|(?<!\bdistinct |\bextract ?\( ?\S+ )\bfrom\b/
 const clock = String.raw`(?:(?:now|(?:clock|statement|transaction)_timestamp) ?\(\)|(?:current_|local)timestamp)`
 const exactTime = new RegExp(
@@ -76,7 +81,8 @@ export function rolesUnder(
     )
     if (roles.includes('unmergeable')) return 'unmergeable'
     if (roles.includes('counter')) return roles.length === 1 ? 'counter' : 'unmergeable'
-    return isGenerated || roles.includes('automatic') ? 'automatic' : (roles[0] ?? 'plain')
+    if (isGenerated || roles.includes('automatic')) return 'automatic'
+    return roles.includes('exact-time') ? 'exact-time' : 'plain'
   })
 }
 
@@ -86,20 +92,26 @@ function usesOf(trigger: Trigger, columns: readonly Column[]): readonly Use[] | 
   const body = normalize(trigger.source, columns)
   const when = normalize(trigger.when.replace(notUndoing, ''), columns)
   const code = [body, ...trigger.routines.map((one) => normalize(one, []))].join(';')
-  if (changing.test(code)) return undefined
-  // It can only write elsewhere, as an audit log does.
-  if (!trigger.isBeforeRow && !rejecting.test(code)) return []
   const usesWholeRow = /(?<!\breturn )\b(?:new|old)\b(?!#)/.test(`${when};${body}`)
-  if (querying.test(code) || usesWholeRow) return undefined
-  const isUnfiltered =
-    !trigger.hasColumnList &&
-    when.replaceAll(rowChanged, '').replaceAll(/\band\b|[() ]/g, '') === ''
+  if (changing.test(code) || querying.test(code) || usesWholeRow) return undefined
   const uses: Use[] = []
   let reads = `${when};${body}`
   for (const { 0: text, groups, index } of assignments.flatMap((one) => [...body.matchAll(one)])) {
     const [column, value] = [Number(groups?.['column']), groups?.['value'] ?? '']
-    const isAlways = trigger.isBeforeRow && isUnfiltered && isAlwaysReached(body, index)
-    const role = isAlways ? roleOfSetting(column, value) : roleOfSometimes(columns[column], value)
+    const isReached = (assume: (code: string) => string): boolean =>
+      trigger.isBeforeRow &&
+      !trigger.hasColumnList &&
+      !/\bexception when\b/.test(body) &&
+      isAlwaysTrue(assume(when)) &&
+      isAlwaysPassed(assume(body.slice(0, index)))
+    const isTime = columns[column]?.isExactTime === true && exactTime.test(value)
+    const role = isTime
+      ? roleOfTime(isReached((one) => one.replaceAll(exceptionsFor(column), always)))
+      : roleOfValue(
+          isReached((one) => one),
+          column,
+          value,
+        )
     uses.push({ column, role })
     reads = reads.replace(text, () => (role === 'counter' ? '' : value))
   }
@@ -108,30 +120,37 @@ function usesOf(trigger: Trigger, columns: readonly Column[]): readonly Use[] | 
   return uses
 }
 
-function roleOfSetting(column: number, value: string): ColumnRole {
-  return value.replaceAll(' ', '') === `old#${column}+1` ? 'counter' : 'automatic'
+/** After a trigger that sets it only at some updates, a second new time may be the writer's own data. */
+function roleOfTime(isAlwaysSet: boolean): ColumnRole {
+  return isAlwaysSet ? 'exact-time' : 'plain'
 }
 
 /** If both writers' triggers may set the same value, the images do not show whether the second one has. */
-function roleOfSometimes(column: Column | undefined, value: string): ColumnRole {
-  return column?.isExactTime === true && exactTime.test(value) ? 'conditional' : 'unmergeable'
+function roleOfValue(isAlwaysSet: boolean, column: number, value: string): ColumnRole {
+  if (!isAlwaysSet) return 'unmergeable'
+  return value.replaceAll(' ', '') === `old#${column}+1` ? 'counter' : 'automatic'
 }
 
-/** Whether each update that changes the row gets to this offset of the body. */
-function isAlwaysReached(body: string, offset: number): boolean {
+function isAlwaysTrue(condition: string): boolean {
+  return condition.replaceAll(always, '').replaceAll(/\band\b|[() ]/g, '') === ''
+}
+
+/** Whether each update gets to the end of this beginning of a body. */
+function isAlwaysPassed(code: string): boolean {
   const closedIf = /(?<!\bend )\bif\b(?:(?!\b(?:if|return|exit)\b).)*\bend if\b/g
-  const earlier = body
-    .slice(0, offset)
+  const open = code
     .replaceAll(closedIf, '')
-    .replaceAll(new RegExp(String.raw`\bif \(?${rowChanged}\)? ?then\b`, 'g'), '')
-  return (
-    !/\b(?:if|else|elsif|elseif|case|loop|return|exit)\b/.test(earlier) &&
-    !/\bexception when\b/.test(body)
-  )
+    .replaceAll(/(?<!\bend )\bif\b(.*?)\bthen\b/g, (all, test: string) =>
+      isAlwaysTrue(test) ? '' : all,
+    )
+  return !/\b(?:if|else|elsif|elseif|case|loop|return|exit)\b/.test(open)
 }
 
-/** Lowercase code with single spaces, and without comments, the text of strings, or tests for a change. */
-function normalize(source: string, columns: readonly Column[]): string {
+/** Lowercase code with single spaces, and without comments, the text of strings, tests for a change, or branches for inserts. */
+function normalize(text: string, columns: readonly Column[]): string {
+  const source = text
+    .replaceAll(/\b(?:tg_op|TG_OP)\s*=\s*'UPDATE'/g, always)
+    .replaceAll(/\b(?:tg_op|TG_OP)\s*=\s*'INSERT'/g, '<never>')
   return maskSql(source, 'postgres')
     .replaceAll(field, (all: string, row: string, masked: string, offset: number) => {
       const name = identifierOf(
@@ -144,8 +163,11 @@ function normalize(source: string, columns: readonly Column[]): string {
     .toLowerCase()
     .replaceAll(/\s+/g, ' ')
     .replaceAll(/\(((?:new|old)#\d+)\)::text\b/g, '$1')
-    .replaceAll(columnTest, '<tested>')
-    .replaceAll(rowTest, (test) => (test.includes(' not ') ? '<tested>' : rowChanged))
+    .replaceAll(columnTest, (test, at: string) => (isEquality(test) ? `<same ${at}>` : '<tested>'))
+    .replaceAll(rowTest, (test) => (isEquality(test) ? '<tested>' : always))
+    .replaceAll(insertBranch, (_, end: string) =>
+      end === 'elsif' ? 'if' : end === 'else' ? `if ${always} then` : 'null',
+    )
 }
 
 function identifierOf(text: string): string {

@@ -38,10 +38,15 @@ const call = new RegExp(
 /** Keywords and built-in functions that are common in writes, and not worth a look at the catalog. */
 const notRoutine = /^(?:nextval|conflict|value|set|index|key|over|lateral|materialized)$/
 const variable = new RegExp(`(?<!@)@(?:[${letter}.]+|"+)`, 'g')
-const locking = /\b(?:get_lock|pg_(?:try_)?advisory_lock\w*)(?=\s*\()/i
-const unlocking = /\b(?:release_lock|release_all_locks|pg_advisory_unlock\w*)(?=\s*\()/i
-const remoteQuery = /\bdblink(?=\s*\()/i
-const external = /\b(?:dblink\w+(?=\s*\()|into\s+(?:out|dump)file\b)/i
+const callOf = (names: string): RegExp => new RegExp(String.raw`\b(?:${names})(?=\s*\()`, 'i')
+/** The functions that take something for a session, and those that give it back. */
+const pairs = [
+  ['get_lock', 'release_lock|release_all_locks'],
+  [String.raw`pg_(?:try_)?advisory_lock\w*`, String.raw`pg_advisory_unlock\w*`],
+  [String.raw`dblink_connect\w*`, 'dblink_disconnect'],
+].map((pair) => pair.map(callOf))
+const remoteQuery = callOf('dblink')
+const external = /\b(?:dblink_(?!connect|disconnect)\w+(?=\s*\()|into\s+(?:out|dump)file\b)/i
 const sequenceUse = /\b(?:nextval|setval|next\s+value\s+for)\b/i
 
 /** The user variables that a statement names. */
@@ -72,18 +77,27 @@ function lastingEffects(
   masked: string,
   dialect: SqlDialect,
 ): Pick<Effects, 'lasting' | 'doubtful'> {
-  const [lock, unlock, remote, other] = [locking, unlocking, remoteQuery, external].map(
-    (pattern) => pattern.exec(masked)?.[0],
+  const calls = pairs.map((pair) => pair.flatMap((one) => one.exec(masked)?.[0] ?? []))
+  const remote = remoteQuery.exec(masked)?.[0]
+  const lasting = external.exec(masked)?.[0] ?? calls.find(({ length }) => length === 1)?.[0]
+  const isHarmless = remote === undefined || hasOnlyPlainQueries(sql, dialect)
+  return {
+    lasting: lasting ?? (isHarmless ? undefined : remote),
+    doubtful: calls.flat()[0] ?? remote,
+  }
+}
+
+/** Whether the strings of a statement hold a query, and neither a write nor a call of the application's routines. */
+function hasOnlyPlainQueries(sql: string, dialect: SqlDialect): boolean {
+  const masked = maskSql(sql, dialect)
+  const strings = Array.from(masked.matchAll(/"+/g), ({ 0: { length }, index }) =>
+    sql.slice(index, index + length).replaceAll(/'|\$\w*\$/g, ' '),
+  ).join('\n')
+  const writes = /\b(?:insert|update|delete|merge|call|into)\b/i.test(strings)
+  const calls = matchesOf(call, strings, strings)
+  return (
+    /\bselect\b/i.test(strings) && !writes && calls.every((one) => harmless.has(one.toLowerCase()))
   )
-  const isInString = (words: RegExp): boolean =>
-    sql.split(words).length > maskSql(sql, dialect).split(words).length
-  const isRemoteRead =
-    remote !== undefined &&
-    isInString(/\bselect\b/i) &&
-    !isInString(/\b(?:insert|update|delete|merge|call)\b/i)
-  const isReleased = lock !== undefined && unlock !== undefined
-  const lasting = other ?? (isReleased ? undefined : (lock ?? unlock))
-  return { lasting: lasting ?? (isRemoteRead ? undefined : remote), doubtful: lock ?? remote }
 }
 
 /** The effects of a statement and of all that it runs. */
