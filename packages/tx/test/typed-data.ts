@@ -32,6 +32,19 @@ export const typedData: fc.Arbitrary<unknown> = fc.anything({
   withSet: true,
 })
 
+/** Sagas, TCC actions and barriers leave out the fields that are `undefined`. */
+export const plainData: fc.Arbitrary<unknown> = typedData.map(withoutUndefinedFields)
+
+export function withoutUndefinedFields(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutUndefinedFields)
+  if (value instanceof Set) return new Set([...value].map(withoutUndefinedFields))
+  if (value instanceof Map)
+    return new Map([...value].map((entry) => withoutUndefinedFields(entry) as [unknown, unknown]))
+  if (Object(value) !== value || value instanceof Date || value instanceof Uint8Array) return value
+  const fields = Object.entries(Object(value)).filter(([, one]) => one !== undefined)
+  return Object.fromEntries(fields.map(([key, one]) => [key, withoutUndefinedFields(one)]))
+}
+
 export function expectSameData(actual: unknown, expected: unknown): void {
   const sorted = { depth: null, sorted: true, maxArrayLength: null }
   expect(inspect(actual, sorted)).toBe(inspect(expected, sorted))

@@ -4,24 +4,18 @@ import * as v from 'valibot'
 import { TxError } from './tx-error.ts'
 
 /** The maximum number of characters of one stored value, as JSON. */
-export const lengthMax: number = 1 << 20
+const lengthMax = 1 << 20
 
 /**
- * Round-trips a message's body through JSON, as its consumer would read it. One without JSON, such as `undefined`,
+ * Round-trips a value through JSON, as recovery or a consumer would read it. One without JSON, such as `undefined`,
  * becomes `null`.
  *
  * @throws {TxError} `invalid-option` if it is too long, or if JSON would lose some of it.
  */
 export function asStored(value: unknown): unknown {
   const text = jsonOf(value)
-  checkLength(text, lengthMax)
-  return JSON.parse(text)
-}
-
-/** @throws {TxError} `invalid-option`. */
-export function checkLength({ length }: string, max: number): void {
-  if (length <= max) return
-  const reason = `an input or a result has ${length} characters, and may have ${max}`
+  if (text.length <= lengthMax) return JSON.parse(text)
+  const reason = `an input or a result has ${text.length} characters, and may have ${lengthMax}`
   throw new TxError('invalid-option', reason)
 }
 
@@ -37,7 +31,7 @@ function jsonOf(value: unknown): string {
   try {
     return JSON.stringify(value, refuseLoss) ?? 'null'
   } catch (cause) {
-    const text = `a body cannot be stored as JSON: ${messageOf(cause)}`
+    const text = `an input, a result or a body cannot be stored as JSON: ${messageOf(cause)}`
     throw new TxError('invalid-option', text, { cause })
   }
 }

@@ -8,7 +8,7 @@ import { messageOf } from '@lockstep/process/async'
 import { warnOnce } from '@lockstep/process/internal'
 import * as v from 'valibot'
 import { type Copying, copyOf, type Type, valueOf } from './stored-copy.ts'
-import { checkLength, lengthMax } from './stored-value.ts'
+import { asStored } from './stored-value.ts'
 import { TxError } from './tx-error.ts'
 
 type Values = Readonly<Record<string, unknown>>
@@ -20,8 +20,11 @@ export const typesSchema: v.GenericSchema<Types> = v.custom<Types>(
   (one) => typeof one === 'object' && one !== null,
 )
 
-/** The type of an item can be several times as long as its JSON. */
-const typeLengthMax = 8 * lengthMax
+/** The maximum number of characters of one value's types. They share a row and a packet with the JSON. */
+const typesLengthMax = 1 << 18
+const tooManyTypes = `the types of an input or a result have more than ${typesLengthMax} characters`
+/** The types without which JSON loses data. No key matches, because its quotes are escaped. */
+const essentialType = /"is":"(?:bigint|number|bytes|map|set)"/
 
 /**
  * Copies a value as recovery would read it.
@@ -30,13 +33,16 @@ const typeLengthMax = 8 * lengthMax
  */
 export function asRestored(value: unknown): unknown {
   const { copy, misleading } = plainCopyOf(value)
-  checkLength(JSON.stringify(copy.value ?? null), lengthMax)
-  checkLength(JSON.stringify(copy.type ?? null), typeLengthMax)
+  const json = asStored(copy.value)
   for (const name of misleading)
     warnOnce(
       `an instance of ${name} is stored or sent as JSON, without its class, getters and methods: use plain data`,
     )
-  return valueOf(copy)
+  const types = JSON.stringify(copy.type ?? null)
+  if (types.length <= typesLengthMax) return copy.type ? valueOf({ ...copy, value: json }) : json
+  if (essentialType.test(types)) throw new TxError('invalid-option', tooManyTypes)
+  warnOnce(`${tooManyTypes}, so it is stored as plain JSON, in which a Date is a string`)
+  return json
 }
 
 function plainCopyOf(value: unknown): Copying {
@@ -53,12 +59,12 @@ function plainCopyOf(value: unknown): Copying {
 export function splitTypes<Given extends Values>(
   values: Given,
 ): readonly [json: Record<keyof Given, unknown>, beside: { readonly types?: Types }] {
-  const { value, type } = copyOf(values, { isPlain: true, isChecked: true }).copy
-  const json = Object.entries(Object(value)).map(([name, one]) => [
-    name,
-    JSON.parse(JSON.stringify(one ?? null)),
-  ])
-  return [Object.fromEntries(json), type?.parts ? { types: type.parts } : {}]
+  const copies = Object.entries(values).map(
+    ([name, one]) => [name, copyOf(one, { isPlain: true, isChecked: true }).copy] as const,
+  )
+  const json = copies.map(([name, { value }]) => [name, JSON.parse(JSON.stringify(value ?? null))])
+  const types = copies.flatMap(([name, { type }]) => (type ? [[name, type] as const] : []))
+  return [Object.fromEntries(json), types.length > 0 ? { types: Object.fromEntries(types) } : {}]
 }
 
 /**

@@ -6,11 +6,11 @@ import { expect, onTestFinished, test } from 'vitest'
 import { Saga, Sagas } from '../../src/index.ts'
 import { openSagaStore } from '../../src/node/index.ts'
 import { SagaLog } from '../../src/saga/saga-log.ts'
-import { expectSameData, typedData } from '../typed-data.ts'
+import { expectSameData, plainData } from '../typed-data.ts'
 import { SagaDisk } from './memory-saga-store.ts'
 
 test('steps and compensations get the same values before and after a restart', async () => {
-  const property = fc.asyncProperty(typedData, typedData, async (input, first) => {
+  const property = fc.asyncProperty(plainData, plainData, async (input, first) => {
     const seen: unknown[] = []
     const reached = Promise.withResolvers<void>()
     const sagaWith = (next: () => Promise<unknown>) =>
@@ -40,7 +40,7 @@ test('steps and compensations get the same values before and after a restart', a
   await fc.assert(property, { seed: 1 })
 })
 
-const samples = fc.sample(typedData, { seed: 1, numRuns: 200 })
+const samples = fc.sample(plainData, { seed: 1, numRuns: 200 })
 
 async function writeSamples(log: SagaLog): Promise<void> {
   const written = samples.flatMap((value, at) => [
@@ -88,4 +88,12 @@ test('a record without types has the values of its JSON, even if they look like 
   expect(new SagaLog(disk.open()).sagas).toMatchObject([
     { input, results: { types: input, resultTypes: null, next: input } },
   ])
+})
+
+test('a record of plain JSON has no types, which 0.5.0 would refuse', async () => {
+  const disk = new SagaDisk()
+  const log = new SagaLog(disk.open())
+  await log.write({ type: 'begun', id: '1', saga: 'order', input: { note: undefined } })
+  await log.write({ type: 'done', id: '1', step: 'first', result: null })
+  expect(disk.entries.filter((one) => 'types' in one)).toEqual([])
 })

@@ -2,7 +2,7 @@ import { DatabaseSync } from 'node:sqlite'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Saga } from '../../src/index.ts'
-import { expectSameData, typedData } from '../typed-data.ts'
+import { expectSameData, plainData, withoutUndefinedFields } from '../typed-data.ts'
 import { opened, pass, useVirtualTime } from './virtual-time.ts'
 
 useVirtualTime()
@@ -21,19 +21,23 @@ test('inputs, results and signals are the same in another process', async () => 
   const { engine, database } = await opened([order])
   const { engine: other } = await opened([order], { runningMax: 0 }, database)
   let count = 0
-  const property = fc.asyncProperty(typedData, typedData, async (first, payment) => {
+  const property = fc.asyncProperty(plainData, plainData, async (first, payment) => {
     const [id, cancelled] = [`${++count}`, `${++count}`]
     await other.start(order, { first }, { id })
     await engine.start(order, { first }, { id })
     await engine.start(order, { first }, { id: cancelled })
     await pass(200)
     const [waiting] = await other.list({ state: 'waiting' })
-    expectSameData(waiting?.input, { first })
+    expectSameData(waiting?.input, withoutUndefinedFields({ first }))
     expectSameData(waiting?.results, { 'inner/same': first, first })
     await other.signal(id, 'payment', payment)
     await other.cancel(cancelled)
     await pass(200)
-    const results = { inner: { same: first }, first, payment: payment ?? null }
+    const results = {
+      inner: withoutUndefinedFields({ same: first }),
+      first,
+      payment: payment ?? null,
+    }
     expectSameData((await other.result(id)).results, results)
     expectSameData(undone.splice(0), [[first, first ?? null]])
   })
