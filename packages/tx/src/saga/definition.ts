@@ -28,7 +28,7 @@ export interface SagaStep<Input, Results, Result, After extends string> {
   /**
    * Compensates the change, and is retried until it succeeds. Without a result, it is unknown whether `run`
    * had an effect: `run` may even arrive later, and must then have none. So if `run` has returned `undefined`, the
-   * result here is `null`.
+   * result here is `null`, which the type does not show: test an optional object with `result?.id`.
    */
   undo?(call: SagaCall<Input, Results>, result: Result | undefined): Promise<unknown>
 }
