@@ -2,6 +2,7 @@ import { warnings } from '@lockstep/testing/warnings'
 import fc from 'fast-check'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { mysqlDriver, type SqlValue } from '../../src/index.ts'
+import { mayRound } from '../../src/sql/parameters/mysql-binding.ts'
 import { syntaxOf } from '../../src/sql/parameters/mysql-syntax.ts'
 
 const runs = { seed: 1 }
@@ -182,6 +183,29 @@ test.for([
   ['update t set a = ?, b = b + ? where id = ?', false],
 ] as const)('the role of a bigint in %s is only a guess: %s', ([sql, expected]) => {
   expect(syntaxOf(sql).placeholders.some(({ isGuessed }) => isGuessed)).toBe(expected)
+})
+
+test.for([
+  ['(id, item) in ((?, 1), (?, 1))', true],
+  ['(item, id) not in ((1, 2), (1, ?))', true],
+  ['id + 0 between ? and 9', true],
+  ['abs(id) not between 1 and ?', true],
+  ['id = ? or t.id in (?, ?) or `id` not in (?, 5) or id between ? and ?', false],
+  ['? between low and high or (id, item) = (?, 1)', false],
+  ['(a, b) in ((1, 2), (3, 4)) and id = ?', false],
+  ['(a, b) in (select a, b from u where id = ?)', false],
+  ['(id, item) in ((cast(? as signed), 1), (cast(? as signed), 1))', false],
+] as const)('MariaDB may round a bigint in %s: %s', ([condition, expected]) => {
+  const syntax = syntaxOf(`select a from t where ${condition}`)
+  const mayRoundAll = (value: bigint, infersTypes: boolean) =>
+    mayRound(
+      syntax,
+      syntax.placeholders.map(() => value),
+      { infersTypes },
+    )
+  expect(mayRoundAll(2n ** 60n, false)).toBe(expected)
+  expect(mayRoundAll(2n ** 60n, true)).toBe(false)
+  expect(mayRoundAll(2n ** 53n - 1n, false)).toBe(false)
 })
 
 test('a bigint beyond 2^53 in an unknown place causes one warning with the remedy', async () => {

@@ -41,8 +41,7 @@ export function singleComparisons(
   return tokens.flatMap(({ text, at }, index) => {
     const operands = text === 'in' || text === 'between' ? operandsAfter(tokens, index) : []
     if (!operands.some((one) => longOnes.has(one))) return []
-    const [whole, maskedColumn = '', not] =
-      columnAtEnd.exec(masked.slice(Math.max(0, at - lookBehindMax), at)) ?? []
+    const [whole, maskedColumn = '', not] = columnBefore(masked, at) ?? []
     if (whole === undefined) return []
     const column = sql.slice(at - whole.length, at - whole.length + maskedColumn.length)
     const offsets = operands.map((one) => (tokens[one] as Token).at)
@@ -60,6 +59,36 @@ export function singleComparisons(
       ...(text === 'in' ? [] : [{ start: end, end, text: ')' }]),
     ]
   })
+}
+
+/**
+ * The indexes of the tokens in the list of each `IN`, and at the bounds of each `BETWEEN`, whose left operand is a row
+ * or an expression instead of a column. MariaDB may compare strings as doubles there, also with integers.
+ */
+export function inexactOperands({ sql, tokens }: Syntax): ReadonlySet<number> {
+  const texts = tokens.map(({ text }) => text)
+  const masked = maskSpans(sql, 'mysql', { comment: ' ', quoted: '"' })
+  const operands = tokens.flatMap(({ text, at }, index) => {
+    if ((text !== 'in' && text !== 'between') || columnBefore(masked, at) !== null) return []
+    return text === 'in' ? itemsAfter(texts, index) : [index + 1, texts.indexOf('and', index) + 1]
+  })
+  return new Set(operands)
+}
+
+/** The indexes of the tokens in the list of an `IN`. A subquery has comparisons of its own. */
+function itemsAfter(texts: readonly string[], index: number): readonly number[] {
+  const items: number[] = []
+  if (texts[index + 1] !== '(') return items
+  for (let at = index + 2, depth = 1; depth > 0 && at < texts.length; at++) {
+    if (texts[at] === 'select') break
+    depth += Number(texts[at] === '(') - Number(texts[at] === ')')
+    items.push(at)
+  }
+  return items
+}
+
+function columnBefore(masked: string, at: number): RegExpExecArray | null {
+  return columnAtEnd.exec(masked.slice(Math.max(0, at - lookBehindMax), at))
 }
 
 /** The indexes of the operands of an `IN` or `BETWEEN`, if each is a lone placeholder. */

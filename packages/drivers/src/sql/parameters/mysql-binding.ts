@@ -10,7 +10,7 @@
 import { warnOnce } from '@lockstep/process/internal'
 import { hexLiteral } from '../mysql-formats.ts'
 import type { SqlValue } from '../port.ts'
-import { type Edit, singleComparisons } from './mariadb-lists.ts'
+import { type Edit, inexactOperands, singleComparisons } from './mariadb-lists.ts'
 import type { Placeholder, Role, Syntax } from './mysql-syntax.ts'
 import { decimalTypeOf, exactTypeOf, numeralOf } from './numerals.ts'
 
@@ -45,11 +45,10 @@ export function bind(syntax: Syntax, values: readonly SqlValue[], facts: ServerF
   // The server reports the mismatch.
   if (placeholders.length !== values.length) return { sql, values }
   const edits = facts.infersTypes ? [] : singleComparisons(syntax, values)
+  if (mayRound(syntax, values, facts)) warnOnce(mayBeRounded)
   const sent = values.flatMap((value, position) => {
     const placeholder = placeholders[position] as Placeholder
-    const { at, isGuessed } = placeholder
-    if (isGuessed && typeof value === 'bigint' && !Number.isSafeInteger(Number(value)))
-      warnOnce(mayBeRounded)
+    const { at } = placeholder
     const [text, ...bound]: Binding = facts.unencodable.has(value)
       ? [` ${hexLiteral(String(value))} `]
       : bindingOf(value, roleOf(placeholder, value, facts))
@@ -61,6 +60,22 @@ export function bind(syntax: Syntax, values: readonly SqlValue[], facts: ServerF
     return bound
   })
   return { sql: edited(sql, edits), values: sent }
+}
+
+/** Whether a bigint that no double holds stands where the server may convert it to one. */
+export function mayRound(
+  syntax: Syntax,
+  values: readonly SqlValue[],
+  { infersTypes }: Pick<ServerFacts, 'infersTypes'>,
+): boolean {
+  const large = syntax.placeholders.filter((_, at) => {
+    const value = values[at]
+    return typeof value === 'bigint' && !Number.isSafeInteger(Number(value))
+  })
+  if (large.some(({ isGuessed }) => isGuessed)) return true
+  if (large.length === 0 || infersTypes) return false
+  const inexact = inexactOperands(syntax)
+  return large.some(({ index, role }) => role === 'compared' && inexact.has(index))
 }
 
 /**
