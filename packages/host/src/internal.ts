@@ -1,5 +1,6 @@
 /** Exports for Lockstep's own packages. They may change in any release. */
 export { emptyDisk, reachedWithinMs } from './bootstrap.ts'
+export { connectControlUntil } from './control/connect.ts'
 export { startInDirectory } from './data-directory.ts'
 export { bootstrapOf } from './embedding.ts'
 export type { Emulation } from './emulation.ts'

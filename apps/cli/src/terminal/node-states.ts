@@ -1,4 +1,5 @@
-import { connectControl, HostError, type NodeState } from '@lockstep/host'
+import { HostError, type NodeState } from '@lockstep/host'
+import { connectControlUntil } from '@lockstep/host/internal'
 import type { NodeId } from '@lockstep/process'
 import { printDiagnostic } from './output.ts'
 import type { Peers } from './peers.ts'
@@ -38,15 +39,15 @@ export class NodeStates<View> {
 
   async #query(id: NodeId, url: string): Promise<NodeReport<View>['state']> {
     const { name, secret, tls } = this.#cluster
-    let timer: NodeJS.Timeout | undefined
-    const timeout = new Promise<undefined>((done) => {
-      timer = setTimeout(() => done(undefined), this.#timeoutMs)
-    })
-    const queried = connectControl(url, name, secret, { tls }).then(async (opened) => {
-      await using control = opened
-      return await control.look()
-    })
-    const state = await Promise.race([queried.catch(reportRefusal), timeout])
+    // An open connection to a paused node would keep the command alive after its result.
+    const timeout = new AbortController()
+    const timer = setTimeout(() => timeout.abort(), this.#timeoutMs)
+    const state = await connectControlUntil(timeout.signal, url, name, secret, { tls })
+      .then(async (opened) => {
+        await using control = opened
+        return await control.look()
+      })
+      .catch(reportRefusal)
     clearTimeout(timer)
     if (state === undefined) return undefined
     if (state.id !== id) throw new UsageError(`${url} is ${state.id}, not ${id}. Correct --peers.`)

@@ -65,11 +65,19 @@ interface PendingRequest {
  *
  * @throws `HostError` with code `refused`, `unreachable`, `bad-limit` or `bad-tls`.
  */
-export async function connectControl(
+export function connectControl(
   url: string,
   cluster: string,
   secret?: string,
   options: { readonly silenceMs?: Milliseconds; readonly tls?: TlsOptions | undefined } = {},
+): Promise<Control> {
+  return connectControlUntil(undefined, url, cluster, secret, options)
+}
+
+/** Like `connectControl`, but `signal` terminates the connection, during the handshake or after it. */
+export async function connectControlUntil(
+  signal: AbortSignal | undefined,
+  ...[url, cluster, secret, options = {}]: Parameters<typeof connectControl>
 ): Promise<Control> {
   checkOptions(options, { silenceMs: limitRules.silenceMs, tls: tlsRule }, badLimit)
   const { silenceMs } = limitsOf(options)
@@ -80,6 +88,7 @@ export async function connectControl(
   const socket = new WebSocket(dialled, { ...socketOptions, ...credentials?.() })
   // A paused process accepts connections but never responds.
   const timer = setTimeout(() => socket.terminate(), handshakeTimeoutMs)
+  signal?.addEventListener('abort', () => socket.terminate())
   return new Promise<Control>((resolve, reject) => {
     let link: ControlLink | undefined
     const onHandshakeFrame = (frame: unknown): void => {
