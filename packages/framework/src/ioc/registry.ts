@@ -33,7 +33,8 @@ export class BeanRegistry {
       throw new BeanError([definition.name], {
         code: 'taken-name',
         problem: `another bean has the name ${taken}`,
-        remedy: 'give one of them another name, or replace the definition',
+        remedy:
+          "give one of them another name, or replace the definition. If a minifier has renamed their classes, set the bundler's keepNames",
       })
     }
     for (const alias of old?.aliases ?? []) this.#namesByAlias.delete(alias)
