@@ -1,6 +1,7 @@
 import { Aspect, autoProxyCreator } from '@lockstep/framework/aop'
 import {
   type BeanDefinition,
+  BeanError,
   beanMethod,
   type Configuration,
   existing,
@@ -13,7 +14,7 @@ import { SqlSessionFactory, SqlSessionTemplate } from '@lockstep/framework/sql-s
 import { Transactions } from '@lockstep/framework/transactions'
 import { LeasedSnowflake } from '@lockstep/idgen'
 import type { Milliseconds } from '@lockstep/process'
-import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
+import { checkOptions, InvalidOptionError, messageOf, option } from '@lockstep/process/async'
 import { logObserver } from '@lockstep/process/observe'
 import {
   Coordinator,
@@ -23,6 +24,7 @@ import {
   type Resource,
   type Resources,
   SqlFences,
+  TxError,
 } from '@lockstep/tx'
 import { shareWithBarriers } from '@lockstep/tx/internal'
 import type { Following } from '@lockstep/tx/orm'
@@ -136,8 +138,21 @@ export function distributedService(given: DistributedServiceOptions): Configurat
 
 /** A coordinator checks its resources when it opens, but a service may have none. */
 async function prepareDatabase(options: DistributedServiceOptions): Promise<void> {
-  if (options.modes?.includes('at') === true) await dialectOf(options.database).at().check?.()
+  if (options.modes?.includes('at') === true)
+    await dialectOf(options.database).at().check?.().catch(refuseStart)
   await createTables(options)
+}
+
+/** A failed creation counts as `unavailable`, but no retry brings a package that is missing. */
+function refuseStart(cause: unknown): never {
+  if (!(cause instanceof TxError) || cause.kind !== 'invalid') throw cause
+  throw new BeanError([], {
+    code: 'creation-failed',
+    kind: 'invalid',
+    problem: `its creation failed: ${messageOf(cause)}`,
+    remedy: 'the cause of this error has the stack trace',
+    cause,
+  })
 }
 
 function partsOf(options: DistributedServiceOptions): Parts {

@@ -7,7 +7,6 @@ import { transactional } from '@lockstep/framework/transactions'
 import { LeasedSnowflake } from '@lockstep/idgen'
 import { type Locks, memoryLocks } from '@lockstep/lock'
 import { systemClock } from '@lockstep/process'
-import { InvalidOptionError } from '@lockstep/process/async'
 import { warnings } from '@lockstep/testing/warnings'
 import { Outbox, PostgresAtResource, TxError } from '@lockstep/tx'
 import fc from 'fast-check'
@@ -347,10 +346,18 @@ describe('the only connection', () => {
   })
 })
 
-test('lockWaitMs is validated, and limits the wait of AT for a row', async () => {
-  await expect(oneService(database, 'at', [], { lockWaitMs: -1 })).rejects.toThrow(
-    InvalidOptionError,
-  )
+test("a service whose AT lacks its parser fails to start with the kind 'invalid'", async () => {
+  const missing = new TxError('invalid-option', 'install libpg-query')
+  const spy = vi.spyOn(PostgresAtResource.prototype, 'check').mockRejectedValue(missing)
+  onTestFinished(() => spy.mockRestore())
+  const refusal = { code: 'creation-failed', kind: 'invalid', cause: missing }
+  await expect(oneService(database, 'at', [])).rejects.toMatchObject(refusal)
+})
+
+test('lockWaitMs warns of a wrong value, and limits the wait of AT for a row', async () => {
+  const heard = warnings()
+  await oneService(database, 'local', [], { lockWaitMs: -1 })
+  expect(heard).toEqual([expect.stringContaining('lockWaitMs')])
   const tables = { waits: 'id int primary key, n int' }
   const { run, update } = await oneService(database, 'at', [], { tables, lockWaitMs: 7 })
   await database.query('insert into waits values (1, 5)')

@@ -45,6 +45,8 @@ export interface BeanFault {
   readonly candidates?: readonly string[]
   readonly cycle?: readonly string[]
   readonly cause?: unknown
+  /** Default: derived from the code. @internal */
+  readonly kind?: ErrorKind
 }
 
 /** Every other code is an error in the definitions. */
@@ -71,7 +73,7 @@ export class BeanError extends LockstepError<BeanErrorCode> {
   constructor(path: readonly string[], fault: BeanFault) {
     const { code, problem, remedy, cause } = fault
     super(code, `${path.join(' → ')}: ${problem}; ${remedy}`, {
-      kind: kinds[code] ?? 'invalid',
+      kind: fault.kind ?? kinds[code] ?? 'invalid',
       cause,
     })
     this.path = path
