@@ -1,6 +1,6 @@
-/** Keeps a service whose database has one connection from waiting for itself. */
+/** Keeps a service from waiting for a connection that it holds itself. */
 import { type SqlDriver, sqlDriver } from '@lockstep/drivers'
-import { withOverflow } from '@lockstep/drivers/internal'
+import { type ConnectionHolder, holderOf, withOverflow } from '@lockstep/drivers/internal'
 import {
   IdError,
   LeasedSnowflake,
@@ -8,6 +8,8 @@ import {
   SqlWorkerLeases,
 } from '@lockstep/idgen'
 import type { Milliseconds } from '@lockstep/process'
+import { LockstepError } from '@lockstep/process/async'
+import { warnOnce } from '@lockstep/process/internal'
 import { asGlobal } from './current-transaction.ts'
 import type { ServiceDatabase } from './options.ts'
 
@@ -20,17 +22,20 @@ const embeddedAheadMs: Milliseconds = 600_000
 /** Nothing reports the end of a prepared branch, so the oldest entries are dropped. */
 const transactionsMax = 1_000
 
+const mayHaveDeadlocked =
+  'a transaction timed out while another one ran, and the database has only one connection. Its holder must not wait for other work that needs it, such as a saga or the holder of a lock. Run the saga after the transaction, take the lock in the outermost method, or use a pool with more connections'
+
 /** Runs a service's work so that it does not need a connection that its caller holds. */
 export class OnlyConnection {
   readonly #driver: SqlDriver
-  readonly #isOnly: boolean
-  /** How many connections each global transaction may hold in this service. */
-  readonly #held = new Map<string, number>()
+  /** The work of each global transaction that may hold a connection in this service. */
+  readonly #holders = new Map<string, readonly ConnectionHolder[]>()
   #embeddedIds: LeasedSnowflake | undefined
+  #begun = 0
+  #ended = 0
 
   constructor(database: ServiceDatabase) {
     this.#driver = sqlDriver(database)
-    this.#isOnly = this.#driver.connectionsMax === 1
   }
 
   /** Opens the service's ids. With a pool, they write through its reserve connection. */
@@ -49,44 +54,73 @@ export class OnlyConnection {
    * a new mark is saved first. Any other failure is left to the work that needs an id.
    */
   outermost<R>(work: () => Promise<R>): Promise<R> {
+    const run = (): Promise<R> => this.apart(work)
     const ids = this.#embeddedIds
     try {
       ids?.nextSync()
     } catch (error) {
       if (ids !== undefined && error instanceof IdError && error.code === 'unavailable')
-        return ids.next().then(work, work)
+        return ids.next().then(run, run)
     }
-    return work()
+    return run()
   }
 
   /** Runs work that needs a connection beside that of its caller's transaction. */
-  apart<R>(work: () => Promise<R>): Promise<R> {
-    return this.#isOnly ? withOverflow(this.#driver, work) : work()
+  apart<R>(work: () => Promise<R>, remote?: readonly ConnectionHolder[]): Promise<R> {
+    const run = (): Promise<R> => withOverflow(this.#driver, work, remote)
+    return this.#driver.connectionsMax === 1 ? this.#explainingTimeout(run) : run()
   }
 
   /** Runs a caller's request. Each has a branch of its own, beside those that its transaction has here already. */
   request<R>(transaction: unknown, work: () => Promise<R>): Promise<R> {
     const global = asGlobal(transaction)
-    if (!this.#isOnly || global === undefined) return work()
-    const held = this.#held.get(global.id) ?? 0
-    // A prepared XA branch of MySQL keeps its connection until the decision.
-    if (this.#driver.dialect === 'mysql' && global.mode === 'xa') this.#count(global.id, 1)
-    return held === 0 ? this.outermost(work) : withOverflow(this.#driver, work, held)
+    if (global === undefined) return work()
+    const run = (): Promise<R> => {
+      // A prepared XA branch of MySQL keeps its connection until the decision.
+      if (this.#driver.dialect === 'mysql' && global.mode === 'xa') this.#register(global.id)
+      return work()
+    }
+    const earlier = this.#holders.get(global.id)
+    return earlier === undefined ? this.outermost(run) : this.apart(run, earlier)
   }
 
   /** Runs the work of a transaction, which may come back to this service as a request. */
   async holding<R>(transaction: unknown, work: () => Promise<R>): Promise<R> {
     const global = asGlobal(transaction)
-    if (!this.#isOnly || global === undefined) return await work()
-    this.#count(global.id, 1)
-    return await work().finally(() => this.#count(global.id, -1))
+    const unregister = global && this.#register(global.id)
+    return await work().finally(unregister)
   }
 
-  #count(id: string, change: number): void {
-    const count = (this.#held.get(id) ?? 0) + change
-    if (count > 0) this.#held.set(id, count)
-    else this.#held.delete(id)
-    const [oldest = id] = this.#held.keys()
-    if (this.#held.size > transactionsMax) this.#held.delete(oldest)
+  /** Adds the calling work to the holders of a transaction. Returns a function that removes it, if it is new. */
+  #register(id: string): (() => void) | undefined {
+    const holder = holderOf(this.#driver)
+    const known = this.#holders.get(id) ?? []
+    if (holder === undefined || known.includes(holder)) return undefined
+    this.#holders.set(id, [...known, holder])
+    if (this.#holders.size > transactionsMax) {
+      const [oldest = id] = this.#holders.keys()
+      this.#holders.delete(oldest)
+    }
+    return () => {
+      const others = this.#holders.get(id)?.filter((one) => one !== holder) ?? []
+      if (others.length > 0) this.#holders.set(id, others)
+      else this.#holders.delete(id)
+    }
+  }
+
+  /** Nothing shows that a transaction waits for another one that it has not called, so only a timeout reveals it. */
+  async #explainingTimeout<R>(work: () => Promise<R>): Promise<R> {
+    const endedBefore = this.#ended
+    this.#begun++
+    try {
+      return await work()
+    } catch (error) {
+      const hasOverlapped = this.#begun - endedBefore > 1
+      if (hasOverlapped && error instanceof LockstepError && error.kind === 'timeout')
+        warnOnce(mayHaveDeadlocked)
+      throw error
+    } finally {
+      this.#ended++
+    }
   }
 }

@@ -97,8 +97,9 @@ export class TransactionScopes {
     // The later phases of an action have a transaction, but no scope.
     const isInside = ambient() !== undefined || (isOpen && scope.transaction !== undefined)
     const suspends = propagation === 'requires-new' || propagation === 'not-supported'
-    if ((isInside && suspends) || isBesideCaller()) return this.#connection.apart(work)
-    return isInside || isOpen ? work() : this.#connection.outermost(work)
+    if (!isInside && !isOpen && !isBesideCaller()) return this.#connection.outermost(work)
+    const joins = !suspends && this.#transactions.current() !== undefined
+    return joins ? work() : this.#connection.apart(work)
   }
 
   /** Runs work that is already in its transaction. */

@@ -5,7 +5,7 @@ import type { Probe, SqlAdapter } from './adapter.ts'
 import { perStatementRunner, onConnection, SingleConnection } from './connections.ts'
 import { requireExisting } from './existing-objects.ts'
 import { isPermissionDenied, type SqlFailure, sqlFailureOf } from './failures.ts'
-import { overflowOf } from './overflow.ts'
+import { holderOf } from './overflow.ts'
 import type {
   SqlConnection,
   SqlDefaults,
@@ -104,10 +104,8 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     return new CommonDriver(this.applicationClient, adapter, this.checksServer)
   }
 
-  /** Unknown within an overflow, so that nested work does not queue for a permit behind its caller. */
   get connectionsMax(): number | undefined {
     const { source } = this.#adapter
-    if (overflowOf(this)?.driver === this) return undefined
     return source.type === 'pool' ? source.size : 1
   }
 
@@ -215,11 +213,11 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
 
   #connect(signal?: Signal): Promise<SqlConnection<Client>> {
     const primary = this.#connections.connect(signal)
-    return (overflowOf(this)?.race(primary) as typeof primary | undefined) ?? primary
+    return (holderOf(this)?.take(primary) as typeof primary | undefined) ?? primary
   }
 
   async #exclusively<Result>(work: (runner: SqlRunner) => Promise<Result>): Promise<Result> {
-    if (this.isPool && overflowOf(this) === undefined) return work(this.direct)
+    if (this.isPool && holderOf(this)?.isNested !== true) return work(this.direct)
     const connection = await this.#connect()
     try {
       return await work(connection)

@@ -8,14 +8,14 @@
  * Such a statement therefore gets one more connection, from a second pool with the same settings. That pool
  * exists only while it is in use.
  */
-import { Cancellation, type Milliseconds, systemClock } from '@lockstep/process'
+import { Cancellation, type Milliseconds, type Signal, systemClock } from '@lockstep/process'
 import { transactionVariables, warnOnce } from '@lockstep/process/internal'
 import { DriverError } from '../driver-error.ts'
 import { hasMethods } from '../methods.ts'
 import { CommonDriver } from './common-driver.ts'
 import { connectionOf } from './connections.ts'
 import { isPermissionDenied, isTooManyConnections } from './failures.ts'
-import { type Overflow, overflowOf, runInOverflow } from './overflow.ts'
+import { ConnectionHolder, type Overflow } from './overflow.ts'
 import type { SqlConnection, SqlDriver } from './port.ts'
 import { type SqlClient, sqlDriver } from './sql-driver.ts'
 import { unwrappedDriver } from './client-proxy.ts'
@@ -56,55 +56,72 @@ const callerQueuedMs: Milliseconds = 100
 
 /** Work that is nested more deeply shares the last extra connection. */
 const depthMax = 16
-const reservesByDepth = new WeakMap<SqlDriver, Reserve[]>()
+const overflows = new WeakMap<SqlDriver, Overflow>()
 
 /**
- * Runs work whose caller may hold a database's only connection while it awaits the work, as with `requires-new`.
- * `held` counts the connections that the caller may hold. A larger pool is left alone.
+ * Runs work that takes connections of its own, such as a transaction. If it runs within other such work, as with
+ * `requires-new`, its caller may hold a connection while it awaits the work. `remote` are the callers that have reached
+ * it through another service.
  *
- * A pool of one gets an extra connection for each depth of nesting, so the holder of each only waits for a deeper one.
- * If there can be none, as in PGlite, the work waits with a warning. It is not refused, because it succeeds if its
- * caller does not await it.
+ * If a caller does hold one and the pool is exhausted, the work gets an extra connection. There is one for each depth
+ * of nesting, so the holder of each only waits for a deeper one. If there can be none, as in PGlite, the work waits
+ * with a warning. It is not refused, because it succeeds if its caller does not await it.
  */
 export function withOverflow<Result>(
   client: SqlClient,
   work: () => Promise<Result>,
-  held = 1,
+  remote: readonly ConnectionHolder[] = [],
 ): Promise<Result> {
   const driver = unwrappedDriver(client)
-  const outer = overflowOf(driver)
-  if (held === 0 || (outer === undefined && driver.connectionsMax !== 1)) return work()
-  const depth = Math.min((outer?.depth ?? 0) + held, depthMax)
-  let isRunning = true
-  const connect = (): Promise<SqlConnection> =>
-    connectAtDepth(driver, depth).catch((error: unknown) => {
-      if (isRunning) warnOnce(waitsForCaller)
-      throw error
-    })
-  const overflow: Overflow = {
-    driver,
-    depth,
-    // In a transaction, a proxy's connection is the branch, which no other connection may replace.
-    covers: (other) =>
-      other === driver ||
-      (unwrappedDriver(other) === driver &&
-        transactionVariables()?.global.getStore() === undefined),
-    race: (primary) => firstOf(primary, { connect }, callerQueuedMs),
-  }
-  return runInOverflow(overflow, work).finally(() => (isRunning = false))
+  // In Node 20 the first async variable slows down every promise. That pays only where all nested work would hang.
+  if (transactionVariables() === undefined && !(driver.isPool && driver.connectionsMax === 1))
+    return work()
+  const overflow = overflows.get(driver) ?? overflowOf(driver)
+  overflows.set(driver, overflow)
+  return new ConnectionHolder(overflow, remote).run(work)
 }
 
 const waitsForCaller =
-  "work that runs apart from its caller's transaction, as with requires-new, waits for the database's only connection. If the caller holds it and awaits the work, the work times out. Let the work join the transaction, run it in afterCommit, or use a database that allows more connections"
+  "work that runs apart from its caller's transaction, as with requires-new, waits for a connection while its caller holds one, and no extra one can be opened. If the caller awaits the work, the work may time out. Let the work join the transaction, run it in afterCommit, or use a database that allows more connections"
 
-async function connectAtDepth(driver: SqlDriver, depth: number): Promise<SqlConnection> {
-  const pool = libraryPoolOf(driver)
-  // A `connect` that the application has put on its pool may set up each connection, and an extra one would lack it.
-  if (pool === undefined || Object.hasOwn(pool, 'connect'))
-    throw new DriverError('unsupported-client', 'this client can open no other connection')
-  const reserves = reservesByDepth.get(driver) ?? []
-  reservesByDepth.set(driver, reserves)
-  return await (reserves[depth] ??= new Reserve(pool, driver.dialect === 'postgres')).connect()
+const runsBesideCaller =
+  "work that runs apart from its caller's transaction, as with requires-new, got an extra connection, because its caller holds the pool's only one. So it does not wait for its caller's commit, and lacks what SET has changed on that connection. If it must come later, run it in afterCommit. Otherwise enlarge the pool"
+
+function overflowOf(driver: SqlDriver): Overflow {
+  const reserves: Reserve[] = []
+  const connect = async (depth: number): Promise<SqlConnection> => {
+    const pool = libraryPoolOf(driver)
+    // A `connect` that the application has put on its pool may set up each connection, and an extra one would lack it.
+    if (pool === undefined || Object.hasOwn(pool, 'connect'))
+      throw new DriverError('unsupported-client', 'this client can open no other connection')
+    return await (reserves[depth] ??= new Reserve(pool, driver.dialect === 'postgres')).connect()
+  }
+  const connectFor = async (holder: ConnectionHolder, settled: Signal): Promise<SqlConnection> => {
+    for (;;) {
+      // The caller may take its connection later, or release it while the extra one opens.
+      while (!holder.hasHoldingCaller)
+        await systemClock.sleep(callerQueuedMs, { signal: settled, background: true })
+      const extra = await connect(Math.min(holder.depth, depthMax)).catch((error: unknown) => {
+        if (!settled.aborted) warnOnce(waitsForCaller)
+        throw error
+      })
+      if (holder.hasHoldingCaller) {
+        if (driver.connectionsMax === 1 && !settled.aborted) warnOnce(runsBesideCaller)
+        return extra
+      }
+      extra.release()
+    }
+  }
+  return {
+    driver,
+    // In a transaction, a proxy's connection is the branch, which no other connection may replace.
+    covers: (other) =>
+      other === driver ||
+      (transactionVariables()?.global.getStore() === undefined &&
+        unwrappedDriver(other) === driver),
+    race: (primary, holder) =>
+      firstOf(primary, { connect: (settled) => connectFor(holder, settled) }, callerQueuedMs),
+  }
 }
 
 const twins = new WeakMap<SqlDriver, SqlDriver>()
@@ -201,7 +218,7 @@ function hasIdleConnection(pool: LibraryPool): boolean {
 /** Races the pool against the reserve. The loser is released, and a failure of the reserve is ignored. */
 function firstOf(
   primary: Promise<SqlConnection>,
-  reserve: Pick<Reserve, 'connect'>,
+  reserve: { connect(settled: Signal): Promise<SqlConnection> },
   queuedMs: Milliseconds,
 ): Promise<SqlConnection> {
   const settled = new Cancellation()
@@ -217,7 +234,7 @@ function firstOf(
     })
     systemClock
       .sleep(queuedMs, { signal: settled, background: true })
-      .then(() => reserve.connect())
+      .then(() => reserve.connect(settled))
       .then(take, () => undefined)
   })
 }

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { RemoteServices } from '../../src/index.ts'
 import { wholeService } from '../one-connection.ts'
 import { fail, modes, modesAndLocal, noMoney } from '../one-service.ts'
-import { poolOfOne } from './pool-of-one.ts'
+import { poolOf, poolOfOne } from './pool-of-one.ts'
 
 const requiresNew = { propagation: 'requires-new' } as const
 const secret = 'a secret for the tests only'
@@ -38,6 +38,22 @@ for (const kind of ['postgres', 'mariadb'] as const)
         }
         await expect(place(() => act(outer))).rejects.toBe(noMoney)
         expect(await orders()).toEqual(['2', '3', '4'])
+      },
+    )
+
+    test.for(modesAndLocal)(
+      'in %s, callers that fill a larger pool can nest twice',
+      async (mode) => {
+        const { act, run, write, insert, orders } = await wholeService(
+          await poolOf(server, 3),
+          mode,
+        )
+        const nest = (id: number, inner: () => Promise<unknown>) =>
+          run(() => act(() => write(id).then(inner)), requiresNew)
+        const caller = (id: number) =>
+          nest(id, () => nest(id + 1, () => run(() => insert(id + 2), requiresNew)))
+        await Promise.all([10, 20, 30, 40].map(caller))
+        expect(await orders()).toHaveLength(12)
       },
     )
 

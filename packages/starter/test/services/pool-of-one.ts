@@ -4,12 +4,14 @@ import { Pool } from 'pg'
 import { onTestFinished } from 'vitest'
 import { newDatabase } from './two-services.ts'
 
-/** A pool with one connection to a new database, until the end of the test. */
-export async function poolOfOne(server: RunningServer) {
+export const poolOfOne = (server: RunningServer) => poolOf(server, 1)
+
+/** A pool for a new database, until the end of the test. */
+export async function poolOf(server: RunningServer, size: number) {
   const url = await newDatabase(server)
   const pool = url.startsWith('mysql')
-    ? createPool({ uri: url, connectionLimit: 1 })
-    : new Pool({ connectionString: url, max: 1 }).on('error', () => undefined)
+    ? createPool({ uri: url, connectionLimit: size })
+    : new Pool({ connectionString: url, max: size }).on('error', () => undefined)
   onTestFinished(() => pool.end())
   return pool
 }

@@ -11,6 +11,7 @@
  * the oldest one borrows a spare connection. If there is none, the youngest one fails immediately.
  */
 import type { SqlDriver } from '@lockstep/drivers'
+import { isNestedWork } from '@lockstep/drivers/internal'
 import { type Signal, throwIfAborted } from '@lockstep/process'
 import { TxError } from '../core/tx-error.ts'
 
@@ -53,7 +54,9 @@ export async function permitFor(
   signal: Signal,
 ): Promise<Permit> {
   throwIfAborted(signal)
-  if (driver.connectionsMax === undefined) return { leavesSpare: false, release: () => undefined }
+  // The callers of nested work may hold all permits. If it takes the spare connection, it does not keep that.
+  if (driver.connectionsMax === undefined || isNestedWork(driver))
+    return { leavesSpare: false, release: () => undefined }
   const permits = permitsByDriver.get(driver) ?? new BranchPermits(driver.connectionsMax)
   permitsByDriver.set(driver, permits)
   const claimant = claimants.get(transaction) ?? {

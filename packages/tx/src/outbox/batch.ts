@@ -70,10 +70,12 @@ export async function publishBatch(
   // The batch holds a connection, and `publish` may use the database too.
   const publish: Publish = (...call) =>
     besideCaller(database, async () => await options.publish(...call))
-  return await database.transaction(timeoutMs, (_, run) =>
-    publishIn(
-      { inTransaction: (work) => work(run), forUpdate, deletesFirst },
-      { ...options, publish },
+  return await besideCaller(database, () =>
+    database.transaction(timeoutMs, (_, run) =>
+      publishIn(
+        { inTransaction: (work) => work(run), forUpdate, deletesFirst },
+        { ...options, publish },
+      ),
     ),
   )
 }

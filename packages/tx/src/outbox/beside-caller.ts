@@ -1,7 +1,7 @@
 import { withOverflow } from '@lockstep/drivers/internal'
 import type { SqlDatabase } from '../local/port.ts'
 
-/** Runs work that takes a connection of its own, although its caller may hold the only one of a pool. */
+/** Runs work that takes a connection of its own, and does not wait for one that its caller holds. */
 export function besideCaller<Value>(
   { builtOn }: SqlDatabase<unknown>,
   work: () => Promise<Value>,

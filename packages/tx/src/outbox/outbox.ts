@@ -58,8 +58,10 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
     timeoutMs: Milliseconds,
     work: (session: Session, send: Send) => Promise<Value>,
   ): Promise<Value> {
-    return transactionWithMessages(this.#database, timeoutMs, (session, send) =>
-      blockingGlobalAccess('an Outbox', () => work(session, send)),
+    return besideCaller(this.#database, () =>
+      transactionWithMessages(this.#database, timeoutMs, (session, send) =>
+        blockingGlobalAccess('an Outbox', () => work(session, send)),
+      ),
     )
   }
 
@@ -118,9 +120,7 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
   /** Publishes one batch of messages. Returns how many. Rejects with the error of `publish`. */
   async publishOnce(publish: Publish): Promise<number> {
     const options = { publish, publishTimeoutMs: defaultPublishTimeoutMs, clock: systemClock }
-    const { published, failure } = await besideCaller(this.#database, () =>
-      publishBatch(this.#database, options),
-    )
+    const { published, failure } = await publishBatch(this.#database, options)
     if (failure !== undefined) throw failure.error
     return published
   }

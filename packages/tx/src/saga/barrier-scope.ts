@@ -1,6 +1,6 @@
 /** Lets transactions that begin within the work of a `Barrier` find it, and find a connection. */
 import { type SqlClient, sqlDriver } from '@lockstep/drivers'
-import { withOverflow } from '@lockstep/drivers/internal'
+import { holderOf, withOverflow } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { Deadline, Semaphore } from '@lockstep/process/async'
 import { asyncLocalStorage, type AsyncVariable } from '@lockstep/process/internal'
@@ -34,21 +34,33 @@ export function enclosingBarrier(): BarrierScope | undefined {
   return scopes?.getStore()
 }
 
-export async function inBarrierScope<Value>(
+/** Runs work that may take a connection of the fences' database, beside those that its callers hold. */
+export function withOwnConnection<Value>(
+  fences: object,
+  work: () => Promise<Value>,
+): Promise<Value> {
+  const driver = resourceDrivers.get(fences)
+  return driver === undefined ? work() : withOverflow(driver, work)
+}
+
+export function inBarrierScope<Value>(
   fences: object,
   timeoutMs: Milliseconds,
   work: (scope: BarrierScope) => Promise<Value>,
 ): Promise<Value> {
   const scope = { hasCommittedApart: false }
   const driver = resourceDrivers.get(fences)
-  const inScope = (): Promise<Value> => scopes?.run(scope, () => work(scope)) ?? work(scope)
-  // The caller may be a transactional method or another barrier, and hold a pool's only connection.
-  const run = (): Promise<Value> => (driver?.isPool ? withOverflow(driver, inScope) : inScope())
-  const slots = driver && slotsByDriver.get(driver)
-  if (slots === undefined || enclosingBarrier() !== undefined) return await run()
-  const late = (): TxError =>
-    new TxError('timed-out', `other barriers have kept their connections for ${timeoutMs} ms`)
-  const deadline = new Deadline({ timeoutMs, late })
-  const release = await slots.acquire(deadline).finally(() => deadline.clear())
-  return await run().finally(release)
+  const run = (): Promise<Value> => scopes?.run(scope, () => work(scope)) ?? work(scope)
+  return withOwnConnection(fences, async () => {
+    const slots = driver && slotsByDriver.get(driver)
+    // The barriers that have the slots may wait for the connection of this one's caller.
+    const isCallerHolding = driver !== undefined && holderOf(driver)?.hasHoldingCaller === true
+    if (slots === undefined || isCallerHolding || enclosingBarrier() !== undefined)
+      return await run()
+    const late = (): TxError =>
+      new TxError('timed-out', `other barriers have kept their connections for ${timeoutMs} ms`)
+    const deadline = new Deadline({ timeoutMs, late })
+    const release = await slots.acquire(deadline).finally(() => deadline.clear())
+    return await run().finally(release)
+  })
 }

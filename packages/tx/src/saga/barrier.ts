@@ -6,7 +6,7 @@ import type { Fences } from '../tcc/fence.ts'
 import { isSagaKey } from '../tcc/saga-keys.ts'
 import { restoredCall, storedCall } from '../tcc/tried-call.ts'
 import { TxError } from '../core/tx-error.ts'
-import { inBarrierScope } from './barrier-scope.ts'
+import { inBarrierScope, withOwnConnection } from './barrier-scope.ts'
 
 /** The database timeout of a step or its compensation. */
 const timeoutMs: Milliseconds = 60_000
@@ -58,6 +58,11 @@ export class Barrier<Session> {
     )
   }
 
+  /** Runs the application's work, whose other statements are not part of the barrier's transaction. */
+  #apart<Result>(work: () => Promise<Result>): Promise<Result> {
+    return withOwnConnection(this.#fences, () => blockingGlobalAccess('a Barrier', work))
+  }
+
   #refuseRetries(key: string): Promise<void> {
     const call = { action: committedApart, input: null, result: null }
     return this.#fences.change(key, timeoutMs, async (_, { state }) => ({
@@ -80,7 +85,7 @@ export class Barrier<Session> {
         throw new TxError('suspended', `${key} was compensated before it arrived (suspension)`)
       const [done] = calls
       if (done !== undefined) return { value: restoredCall(done).result as Result }
-      const result = asRestored(await blockingGlobalAccess('a Barrier', () => work(session)))
+      const result = asRestored(await this.#apart(() => work(session)))
       const call = storedCall('step', sagaKey ?? null, result)
       return { value: result as Result, fence: { state: 'confirmed', calls: [call] } }
     })
@@ -98,7 +103,7 @@ export class Barrier<Session> {
       this.#fences.change(key, timeoutMs, async (session, { state, calls }) => {
         if (state === 'cancelled') return { value: undefined }
         for (const { result } of calls.map(restoredCall))
-          await blockingGlobalAccess('a Barrier', () => work(session, result as never))
+          await this.#apart(() => work(session, result as never))
         return { value: undefined, fence: { state: 'cancelled', calls } }
       }),
     )
