@@ -21,7 +21,7 @@ function serviceOn(size: number) {
   const manager = { begin: () => driver.connect(), commit: end, rollback: end }
   return {
     driver,
-    transactions: new JoinedOrGlobal(manager, new OnlyConnection(pool as never)),
+    transactions: new JoinedOrGlobal(manager, new OnlyConnection(pool)),
     extras: async () => pools.size - 1,
     pass: () => vi.advanceTimersByTimeAsync(2_000),
   }
