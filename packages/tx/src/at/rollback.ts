@@ -99,7 +99,7 @@ function namesOf(rows: readonly RowName[]): string {
 }
 
 function dirtyWriteIn(rows: readonly RowName[]): TxError {
-  const text = `somebody else changed ${namesOf(rows)}, or refers to a new one of these, so the transaction cannot be undone`
+  const text = `somebody else changed ${namesOf(rows)}, so the transaction cannot be undone. A reference to a new row also counts as a change`
   return new TxError('dirty-write', text)
 }
 

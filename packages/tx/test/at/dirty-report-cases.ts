@@ -110,8 +110,9 @@ function reportsLast(database: LivingDatabase): void {
     )
     await database.enable([table, `${table}_line`])
     const { id } = await hold(
+      'insert into %_line values (1, 0, 1)',
       "insert into % values (4, 'new', null)",
-      'insert into %_line values (1, 0, 4)',
+      'update %_line set up = 4',
     )
     await plain('update %_line set n = 1')
     await expect(recover(id)).rejects.toMatchObject(dirtyWrite)
@@ -200,6 +201,14 @@ function comparisonsHold(database: LivingDatabase): void {
     await plain("update % set state = 'new' where id < 3")
     expect([await recover(id), await states()]).toEqual(['rolled-back', ['new', 'new', 'new']])
     expect(heard).toEqual([expect.stringContaining('the row')])
+  })
+
+  test("is the old value of one of the branch's columns, while another has the new one", async () => {
+    const { plain, hold, recover } = await orders(database)
+    const { id } = await hold(pay, "update % set note = 'paid'")
+    await plain("update % set state = 'new'")
+    await expect(recover(id)).rejects.toMatchObject(dirtyWrite)
+    await database.at(0).resolve(id, 'keep')
   })
 
   test('is any change under a trigger that came after the branch', async () => {

@@ -80,6 +80,7 @@ test.each<[string, string, Partial<Trigger>?]>([
   ['---X', 'new.day := now()', { isBeforeRow: false }],
   ['XXXX', 'merge into stock using audit on true when matched then delete'],
   ['XXXX', 'truncate audit'],
+  ['XXXX', 'perform clear()', { routines: ['merge into stock using audit on true'] }],
   ['-a--', 'new.名 := app_user()', { routines: ["select current_setting('app.user')"] }],
   ['--t-', `${stamp}; new.other := new.absent`],
   ['XXXX', 'new.n := total_of(new)'],

@@ -61,7 +61,8 @@ const notUndoing = "current_setting('lockstep.undoing'::text, true) IS DISTINCT 
 /** In these two cases, an update leaves a time to its writer, as `ON UPDATE CURRENT_TIMESTAMP` does. */
 const exceptionsFor = (column: number): RegExp =>
   new RegExp(String.raw`<same ${column}>|pg_trigger_depth ?\(\) ?(?:= ?0|< ?1)\b`, 'g')
-const changing = /\b(?:update|merge|delete|truncate|execute)\b/
+const changing = /\b(?:update|merge|truncate|execute)\b/
+/** This finds a `DELETE` too. */
 const querying = /\btable\b|(?<!\bdistinct |\bextract ?\( ?\S+ )\bfrom\b/
 const clock = String.raw`(?:(?:now|(?:clock|statement|transaction)_timestamp) ?\(\)|(?:current_|local)timestamp)`
 const exactTime = new RegExp(
