@@ -215,6 +215,11 @@ export class Run implements Track {
     return this.pace.speedAt(at, this.delay)
   }
 
+  /** The least time for which a picture draws a message at a moment, so that people can follow it. */
+  flightUsAt(at: number): number {
+    return 400_000 * this.speedAt(at)
+  }
+
   rowAt(at: number): number {
     return this.trace.rowAt(at)
   }
