@@ -151,6 +151,8 @@ export {
   type LogPointer,
   type Portrait,
   type Reading,
+  type ServerKind,
+  type ServerPlace,
   type Span,
 } from './lab/pictures.ts'
 export { commonSentencesZh } from './lab/sentences/zh.ts'

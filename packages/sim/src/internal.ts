@@ -1,4 +1,5 @@
 /** Exports for Lockstep's own labs and apps. They may change in any release. */
+export { serverKinds } from './lab/pictures.ts'
 export { type CompletedOperation, operationsIn } from './kit/checkers/operations.ts'
 export { defaultFaultWeights } from './kit/define-lab.ts'
 export { glyphOf, type Glyphs, quietGlyph } from './kit/glyphs.ts'

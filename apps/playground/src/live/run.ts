@@ -15,7 +15,7 @@ import type { LiveVerdictRequest } from '../session/live-verdict-protocol.ts'
 import { errorResponse } from '../session/localized-message.ts'
 import type { FromSession } from '../session/protocol.ts'
 import type { RunRequest, Send } from '../session/run.ts'
-import { systemOf, withNamedRules } from '../session/system.ts'
+import { placesOf, systemOf, withNamedRules } from '../session/system.ts'
 import { LiveActions } from './actions.ts'
 import { LiveChecker } from './checker.ts'
 import { type ClusterAccess, LiveClients } from './clients.ts'
@@ -158,6 +158,7 @@ export class LiveRun {
       epoch: lab.views.legend.epoch,
       speech: withScenarioSentences(this.#people.vocabulary),
       ...systemOf(lab, scenario),
+      ...placesOf(lab, scenario),
       ...(next === undefined ? {} : { next }),
       fromRow: 0,
     })

@@ -25,7 +25,7 @@ import type { AdjustmentsMessage } from './live-plan-protocol.ts'
 import type { LiveMessage, LiveRequest, Right } from './live-protocol.ts'
 import type { HistoryText, LiveStanding, LiveVerdictRequest } from './live-verdict-protocol.ts'
 import type { ArchivePart, ReplayMissed, ReplayRequest } from './saved-run-protocol.ts'
-import type { Harm, RuleVerdict, SystemOutline } from './system.ts'
+import type { Harm, RuleVerdict, ServerPlaces, SystemOutline } from './system.ts'
 
 export type { OperationCard, Rows, RunVocabulary, ShownSummary, SummaryChange }
 
@@ -140,6 +140,7 @@ export type FromSession =
       readonly epoch: string
       readonly speech: RunVocabulary
       readonly system?: SystemOutline
+      readonly places?: ServerPlaces
       /** What the scenario names and does not have. The faults of those names are skipped. */
       readonly warning?: LocalizedMessage
       readonly editing?: Editing

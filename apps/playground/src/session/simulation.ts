@@ -29,7 +29,7 @@ import {
 } from '@lockstep/sim/internal'
 import type { Editing } from './experiment-protocol.ts'
 import type { FromSession, LocalizedMessage } from './protocol.ts'
-import { harmOf, systemOf, withNamedRules } from './system.ts'
+import { harmOf, placesOf, systemOf, withNamedRules } from './system.ts'
 import { errorResponse, localizedMessage } from './localized-message.ts'
 
 const stepsPerTurn = 1_000
@@ -198,6 +198,7 @@ export class Simulation {
       epoch: lab.views.legend.epoch,
       speech: vocabularyOf(lab, resolved),
       ...systemOf(lab, resolved),
+      ...placesOf(lab, resolved),
       ...(next !== undefined && { next }),
       ...(editing && { editing: editing() }),
       ...(this.#warning && { warning: this.#warning }),

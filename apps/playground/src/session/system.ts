@@ -1,4 +1,4 @@
-import type { Verdict } from '@lockstep/process'
+import type { NodeId, Verdict } from '@lockstep/process'
 import {
   type GroupOutline,
   type Lab,
@@ -6,6 +6,7 @@ import {
   labFor,
   type ResolvedScenario,
   type Run,
+  type ServerPlace,
 } from '@lockstep/sim'
 import type { OperationCard } from '@lockstep/sim/internal'
 
@@ -56,6 +57,17 @@ export function systemOf(lab: Lab, scenario: ResolvedScenario): { system?: Syste
   return {
     system: { groups: lab.groups(scenario), ...(clientsTitle && { clientsTitle }), roles, rules },
   }
+}
+
+/** The places that a lab gives its servers among the tiers. */
+export type ServerPlaces = readonly (readonly [id: NodeId, place: ServerPlace])[]
+
+/** The part of the message `opened` that only a lab which places its servers has. */
+export function placesOf(lab: Lab, scenario: ResolvedScenario): { places?: ServerPlaces } {
+  const { place } = lab.views
+  if (place === undefined) return {}
+  const servers = lab.processes(scenario).filter(({ is }) => is !== 'client')
+  return { places: servers.map(({ id }) => [id, place(id, scenario)]) }
 }
 
 /** The same lab. If it is a composed one, its checkers return `RuleVerdict`s. */

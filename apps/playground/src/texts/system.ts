@@ -2,22 +2,29 @@ import { numbersIn } from './numbers.ts'
 
 const { count } = numbersIn('en')
 
-/** The UI strings of the picture of a composed system. */
+/** The UI strings of the picture of services and stores. */
 export const system = {
   architecture: 'Architecture',
   clients: 'Clients',
   answered: (n: number) => `${count.format(n)} finished`,
   waiting: (n: number) => `${count.format(n)} waiting`,
+  servers: 'Servers',
+  available: (n: number, all: number) => `${n} of ${all} available`,
+  agreeing: (n: number, all: number) => `${n} of ${all}`,
+  noLeader: 'no leader',
   entries: 'log entries',
+  expiresIn: 'expires in',
+  seconds: (s: number) => `${s.toFixed(1)} s`,
+  latestId: 'latest ID',
+  lastAnswer: 'last answer',
+  emptyBox: (title: string) => `${title}: none`,
+  notRunning: 'not running',
+  holdsNothing: 'holds nothing',
+  starting: 'starting',
   open: (group: string) => `Open ${group}`,
   back: 'System',
   lesson: 'Lesson',
   lessonOn: (part: string) => `Open the lesson on ${part}`,
-  calls: (from: string, to: string) => `${from} calls ${to}`,
-  cut: {
-    some: (from: string, to: string) => `Some links between ${from} and ${to} are cut`,
-    all: (from: string, to: string) => `${from} is cut off from ${to}`,
-  },
   rules: 'Rules',
   checkedLater: 'checked at the end',
   soFar: (verdict: string) => `So far: ${verdict}`,

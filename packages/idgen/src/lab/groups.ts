@@ -39,6 +39,7 @@ export function counterRedisGroup({ name, server }: IdGroupOptions): Group {
     ...common,
     name,
     title: 'Redis',
+    kind: 'cache',
     lesson: 'ids-redis-loses-increments',
     servers: [{ id: server, is: 'service', build }],
     spareDisks: 1,

@@ -25,7 +25,7 @@ import { databaseId, leaseStoreId, redisId } from './remote-stores.ts'
 import { configSchema, operationSchema } from './schemas.ts'
 import { settings } from './settings.ts'
 import { glyph } from './labels.ts'
-import { name as nameOf, portrait } from './portraits.ts'
+import { name as nameOf, place, portrait } from './portraits.ts'
 import { english, report } from './reports.ts'
 import { legend, logRows, summary } from './views.ts'
 import { words } from './words.ts'
@@ -176,7 +176,17 @@ export const idLab: Lab<IdLabConfig, IdOp, IdValue> = defineLab({
   words,
   operation: (op, value) => english.say(reportOperation(op, value)),
   console: { examples: consoleExamples, parse: parseOperation },
-  views: { reportOperation, legend, glyph, summary, log: logRows, portrait, name: nameOf, report },
+  views: {
+    reportOperation,
+    legend,
+    glyph,
+    summary,
+    log: logRows,
+    portrait,
+    name: nameOf,
+    place,
+    report,
+  },
   // Live processes share one clock, and real disks stall now and then.
   live: {
     config: { leaseTtlMs: 5_000, waitMaxMs: 2_000, markAheadMs: 2_000 },

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/process'
-import type { Box, BoxRow, Label, Portrait, ResolvedScenario } from '@lockstep/sim'
+import type { Box, BoxRow, Label, Portrait, ResolvedScenario, ServerPlace } from '@lockstep/sim'
 import { areShards, type IdLabConfig } from './config.ts'
 import type { DatabaseView } from './database.ts'
 import type { LeaseStoreView } from './lease-store.ts'
@@ -30,6 +30,14 @@ export function name(id: NodeId, { config }: ResolvedScenario): Label | undefine
   if (isSharded && /^c\d+$/.test(id)) return { say: 'order-service', number: id.slice(1) }
   const say = isSharded ? 'shard' : 'generator'
   return /^n\d+$/.test(id) ? { say, number: id.slice(1) } : undefined
+}
+
+/** The generators, or the shards, stand before the stores. */
+export function place(id: NodeId, { config }: ResolvedScenario): ServerPlace {
+  if (id === databaseId) return { kind: 'database', tier: 1 }
+  if (id === leaseStoreId) return { kind: 'coordinator', tier: 1 }
+  if (id === redisId) return { kind: 'cache', tier: 1 }
+  return { kind: areShards(config as IdLabConfig) ? 'database' : 'application', tier: 0 }
 }
 
 function plainCounterPortrait({ value, saved }: PlainCounterView): Portrait {

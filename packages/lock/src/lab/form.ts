@@ -90,12 +90,12 @@ function check(config: LockLabConfig): void {
   mustBeBelow('slavesSyncTimeout', syncTimeoutMs, timeoutMs, why)
 }
 
-/** The new experiment of locks. A sale holds its lock for a while, so the clients ask less often than elsewhere. */
+/** The new experiment of locks, which has one lock. A sale holds it for a while, so the clients ask less often than elsewhere. */
 export const form: Form<LockLabConfig, LockOp, LockValue> = {
   name: 'Locks',
   note: 'Each client asks one application, and does not fail over.',
   blank: {
-    load: { clients: 4, fromMs: 2_000, thinkMs: 150 },
+    load: { clients: 4, fromMs: 2_000, thinkMs: 150, mix: { firstShare: 1 } },
     work: { script: [], timeoutMs: 3_000 },
   },
   presets,

@@ -18,7 +18,7 @@ import { form } from './form.ts'
 import { LockInvariants } from './invariants.ts'
 import { judges } from './judges.ts'
 import { glyph } from './labels.ts'
-import { name as nameOf, portrait } from './portraits.ts'
+import { name as nameOf, place, portrait } from './portraits.ts'
 import { report } from './reports.ts'
 import { role, roles } from './roles.ts'
 import { databaseId, memberIds, redisId, redisIds, replicaId } from './participants.ts'
@@ -181,7 +181,7 @@ export const lockLab: Lab<LockLabConfig, LockOp, LockValue> = defineLab({
   words,
   operation: operationText,
   console: { examples: consoleExamples, parse: parseOperation },
-  views: { legend, glyph, summary, portrait, name: nameOf, report },
+  views: { legend, glyph, summary, portrait, name: nameOf, place, report },
   // Real disks stall now and then.
   live: { config: { ttlMs: 3_000, waitMs: 10_000 }, storedSettings: ['store'], background },
 })

@@ -1,9 +1,17 @@
 import type { NodeId } from '@lockstep/process'
-import type { Box, BoxRow, Label, Portrait, ResolvedScenario, Span } from '@lockstep/sim'
+import type {
+  Box,
+  BoxRow,
+  Label,
+  Portrait,
+  ResolvedScenario,
+  ServerPlace,
+  Span,
+} from '@lockstep/sim'
 import type { BoxOfficeView } from './box-office.ts'
 import type { LockLabConfig } from './config.ts'
 import { type MemberView, queuesPath } from './ensemble/members.ts'
-import { colourOf, databaseId, replicaId } from './participants.ts'
+import { colourOf, databaseId, redisId, replicaId } from './participants.ts'
 import type { RedisView } from './redis/redis-server.ts'
 import type { LockView } from './redis/lock-views.ts'
 import type { SeatView } from './seat-database.ts'
@@ -23,7 +31,7 @@ export function portrait(view: unknown): Portrait {
 
 const prefixes: Readonly<Record<string, string>> = { r: 'Redis', z: 'ZooKeeper', s: 'Raft' }
 
-/** A participant's display name. */
+/** A participant's display name. That of a Redis server names no role, because a failover changes it. */
 export function name(id: NodeId, { config }: ResolvedScenario): Label | undefined {
   if (id === databaseId) return { say: 'database' }
   if (sentinelIds.includes(id)) {
@@ -32,20 +40,30 @@ export function name(id: NodeId, { config }: ResolvedScenario): Label | undefine
       ? { say: 'sentinel' }
       : { say: 'nth-sentinel', number: sentinelIds.indexOf(id) + 1 }
   }
-  if (id === replicaId) return { say: 'replica' }
-  if (id === 'redis') return (config as LockLabConfig).hasReplica ? { say: 'master' } : 'Redis'
+  if (id === replicaId) return 'Redis 2'
+  if (id === redisId) return (config as LockLabConfig).hasReplica ? 'Redis 1' : 'Redis'
   const [, letter = '', number = ''] = /^([nrzs])(\d+)$/.exec(id) ?? []
   if (letter === 'n') return { say: 'app', number }
   return letter === '' ? undefined : `${prefixes[letter]} ${number}`
 }
 
+/** The applications stand before their stores. The Sentinels share a card, and so do the servers of one lock store. */
+export function place(id: NodeId): ServerPlace {
+  if (id === databaseId) return { kind: 'database', tier: 1 }
+  if (id === redisId || id === replicaId) return { kind: 'cache', tier: 1 }
+  if (sentinelIds.includes(id)) return { kind: 'monitor', tier: 1, card: { say: 'sentinels' } }
+  if (id.startsWith('r')) return { kind: 'cache', tier: 1, card: 'Redlock' }
+  const card = prefixes[id.charAt(0)]
+  return card === undefined ? { kind: 'application', tier: 0 } : { kind: 'ensemble', tier: 1, card }
+}
+
 function ofOffice({ id, locks, waiting, watched, sold }: BoxOfficeView): Portrait {
   const held = locks.map(({ resource, token, isLost }): Span => {
     const key = `${resource} ${token} ${isLost}`
-    if (isLost) return { key, label: { say: 'works-unlocked' } }
+    if (isLost) return { key, label: { say: 'works-unlocked', lock: resource } }
     return {
       key,
-      label: { say: 'holds', token: tokenNumber(token) },
+      label: { say: 'holds', lock: resource, token: tokenNumber(token) },
       colour: colourOf(id),
       exclusive: resource,
     }
@@ -64,7 +82,7 @@ function ofOffice({ id, locks, waiting, watched, sold }: BoxOfficeView): Portrai
   return { spans: [...held, ...waits], boxes: [{ title: { say: 'own-view' }, rows }] }
 }
 
-function ofDatabase({ rows, lastSales, checksTokens }: SeatView): Portrait {
+function ofDatabase({ rows, lastSales, resold, checksTokens }: SeatView): Portrait {
   const sales = lastSales.map(({ show, seat, token, node, isRepeated }): Span => {
     const label = { say: isRepeated ? 'sold-again' : 'sold', seat }
     return {
@@ -83,9 +101,14 @@ function ofDatabase({ rows, lastSales, checksTokens }: SeatView): Portrait {
     value: { say: 'count', sold },
     ...(checksTokens && { note: { say: 'fence', token: tokenNumber(highest) } }),
   }))
+  const harm = resold.map(({ show, seat }) => ({
+    name: show,
+    value: { say: 'sold-again', seat },
+    isWrong: true,
+  }))
   return {
     spans: [...fences, ...sales],
-    boxes: [{ title: { say: 'seats' }, rows: table, isDurable: true }],
+    boxes: [{ title: { say: 'seats' }, rows: [...table, ...harm], isDurable: true }],
   }
 }
 

@@ -64,6 +64,7 @@ export class SeatDatabase implements Process<Message, SeatRow, readonly SeatRow[
       is: 'database',
       rows: [...this.#rows.values()],
       lastSales: [...this.#lastSales.values()],
+      resold: this.resold === undefined ? [] : [{ show: this.resold.show, seat: this.resold.seat }],
       checksTokens: !this.#rules.mayPass(2, 1),
     }
   }
@@ -115,5 +116,7 @@ export interface SeatView {
   readonly is: 'database'
   readonly rows: readonly SeatRow[]
   readonly lastSales: readonly LastSale[]
+  /** The first seat that this incarnation has sold twice, if any. */
+  readonly resold: readonly Pick<LastSale, 'show' | 'seat'>[]
   readonly checksTokens: boolean
 }

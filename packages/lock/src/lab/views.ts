@@ -55,6 +55,7 @@ export function summary(view: unknown): Summary {
         role: one.of,
         epoch: 0,
         note: '',
+        isLeader: one.isLeader,
         ...(one.isLeader && english.noted({ say: 'note-leader' })),
       }
     case 'redis':
@@ -63,7 +64,7 @@ export function summary(view: unknown): Summary {
         role: 'Redis',
         epoch: 0,
         note: '',
-        ...(one.role && english.noted({ say: `note-${one.role}` })),
+        ...(one.role && pairedAs(one.role)),
       }
     case 'database': {
       const sold = one.rows.reduce((sum, row) => sum + row.sold, 0)
@@ -77,7 +78,7 @@ export function summary(view: unknown): Summary {
     case 'plain redis':
       return {
         ...textbookSummary(one),
-        ...(one.newRole && english.noted({ say: `now-${one.newRole}` })),
+        ...(one.hasPeer && pairedAs(one.isMaster ? 'master' : 'replica')),
       }
     case 'plain office':
     case 'sentinel':
@@ -85,4 +86,9 @@ export function summary(view: unknown): Summary {
     default:
       return { shape: 'small-circle', role: '', epoch: 0 }
   }
+}
+
+/** The present role of a Redis server that has a peer. */
+function pairedAs(role: 'master' | 'replica'): Pick<Summary, 'isLeader' | 'note' | 'noteFact'> {
+  return { isLeader: role === 'master', ...english.noted({ say: `note-${role}` }) }
 }

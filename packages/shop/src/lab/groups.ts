@@ -82,8 +82,10 @@ function databaseGroups(config: Config, rules: ShopRules): readonly Group[] {
 }
 
 function queueGroups({ queue, items }: Config): readonly Group[] {
-  const group = (id: NodeId, title: Label, use: RedisUse): Group =>
-    single(id, title, lessonOn('queue'), (context) => new SaleRedis(context, use, items))
+  const group = (id: NodeId, title: Label, use: RedisUse): Group => ({
+    ...single(id, title, lessonOn('queue'), (context) => new SaleRedis(context, use, items)),
+    kind: use === 'broker' ? 'queue' : 'cache',
+  })
   if (queue === 'none') return []
   if (queue === 'stream') return [group(redisId, 'Redis', 'counter and stream')]
   return [group(redisId, 'Redis', 'counter'), group(brokerId, { say: 'group-broker' }, 'broker')]
@@ -94,7 +96,7 @@ function idGroups({ ids }: Config): readonly Group[] {
   if (ids === 'plain-redis') {
     const build: Build = (context) => new SaleRedis(context, 'ids', 0)
     const group = single(counterId, 'Redis', lessonOn('ids plain-redis'), build)
-    return [{ ...group, note: { say: 'use-counter' } }]
+    return [{ ...group, kind: 'cache', note: { say: 'use-counter' } }]
   }
   const database = {
     ...idDatabaseGroup({

@@ -38,8 +38,10 @@ export function name(id: NodeId): Label | undefined {
 
 export function summary(any: unknown): Summary {
   const view = any as View
-  if (view.is !== 'order service')
-    return { shape: 'drum', role: 'database', epoch: 0, ...english.noted(noteOn(view)) }
+  if (view.is !== 'order service') {
+    const role = view.is === 'sale redis' ? '' : 'database'
+    return { shape: 'drum', role, epoch: 0, ...english.noted(noteOn(view)) }
+  }
   const note = view.isReady ? { say: 'note-placed', n: view.placed } : { say: 'note-starting' }
   return {
     shape: 'circle',

@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
-import type { Label, PictureKind } from './pictures.ts'
+import type { Label, PictureKind, ServerKind } from './pictures.ts'
 
 /** One box of a composed system's architecture: an ensemble, or the replicas of a service. */
 export interface GroupOutline {
@@ -8,6 +8,8 @@ export interface GroupOutline {
   readonly title: Label
   /** What the system uses it for: 'the lock, worker ids'. */
   readonly note?: Label
+  /** Gives its icon. By default a group that calls others is an application, and any other a database or an ensemble. */
+  readonly kind?: ServerKind
   readonly members: readonly NodeId[]
   /** The groups to which it sends requests. Clients call the groups that nobody calls. */
   readonly calls?: readonly string[]

@@ -12,7 +12,7 @@ import type { Fact, Milliseconds, NodeId } from '@lockstep/process'
  * | `boxes` | what each participant holds: tables and trees | `Portrait.boxes` |
  * | `bits` | numbers, bit by bit | `Portrait.bits` |
  * | `chart` | values over time | `Portrait.readings`, `Portrait.dots` |
- * | `system` | services and stores in tiers; in a composed lab also its rules and one request | `Portrait.boxes`, `Glyph.label`, `Lab.groups`, `Views.requestSpan` |
+ * | `system` | services and stores in tiers; in a composed lab also its rules and one request | `Views.place`, `Portrait.boxes`, `Glyph.label`, `Lab.groups`, `Views.requestSpan` |
  */
 export const pictureKinds = ['lanes', 'logs', 'boxes', 'bits', 'chart', 'ring', 'system'] as const
 
@@ -21,6 +21,29 @@ export type PictureKind = (typeof pictureKinds)[number]
 
 /** A fact, which is translated, or a string that is shown verbatim, such as a key or a command. */
 export type Label = string | Fact
+
+/** What a server can be. The picture `system` has an icon for each. */
+export const serverKinds = [
+  'application',
+  'coordinator',
+  'cache',
+  'database',
+  'queue',
+  'ensemble',
+  'monitor',
+] as const
+
+/** One of `serverKinds`. */
+export type ServerKind = (typeof serverKinds)[number]
+
+/** Where a server stands in the picture `system`, for the whole run. */
+export interface ServerPlace {
+  readonly kind: ServerKind
+  /** Tiers stand in this order, from the callers to the stores. The numbers may have gaps. */
+  readonly tier: number
+  /** The title of a card that several servers share, such as the members of an ensemble. */
+  readonly card?: Label
+}
 
 /** One participant's data for the pictures. It is small, and equal as JSON while nothing changes. */
 export interface Portrait {

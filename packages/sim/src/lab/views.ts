@@ -3,7 +3,7 @@ import type { ResolvedScenario } from '../scenario.ts'
 import type { RequestSpan } from './group.ts'
 import type { Journal } from './journal.ts'
 import type { Measures } from './measures.ts'
-import type { Label, Portrait } from './pictures.ts'
+import type { Label, Portrait, ServerPlace } from './pictures.ts'
 
 /** How a participant is drawn. The lab's legend says what each shape means. */
 export type Shape =
@@ -58,6 +58,8 @@ export interface Summary {
   readonly votes?: { readonly granted: readonly NodeId[]; readonly needed: number }
   /** Whether the participant runs but is not a full member yet. Adding it again resumes the join. */
   readonly isJoining?: boolean
+  /** Whether it leads its ensemble or is the master of its pair, where no double ring says so. Absent if there are no leaders. */
+  readonly isLeader?: boolean
   /** The timer that is drawn as an arc around the participant. */
   readonly timer?: string
 }
@@ -145,6 +147,8 @@ export interface Views<Op, Value> {
   portrait?(view: unknown, id: NodeId): Portrait
   /** A display name, such as 'Coordinator'. Without one, servers go by their ids and c1 is 'Client 1'. */
   name?(id: NodeId, scenario: ResolvedScenario): Label | undefined
+  /** A server's place among the tiers. By default it follows from its group, or else from its shape. */
+  place?(id: NodeId, scenario: ResolvedScenario): ServerPlace
   /** Describes an event for the event list; `undefined` leaves it out. `commonReport` knows the faults. */
   report?(event: TraceEvent): Fact | undefined
   /** Describes a step in one or two facts. `events` are all its rows, with their data. `commonStep` by default. */

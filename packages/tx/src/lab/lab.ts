@@ -18,7 +18,7 @@ import { form } from './form.ts'
 import { judges } from './judges.ts'
 import { glyph } from './portraits/glyph.ts'
 import { portrait } from './portraits.ts'
-import { legend, nameOf, summary } from './portraits/summary.ts'
+import { legend, nameOf, placeOf, summary } from './portraits/summary.ts'
 import { marks, report } from './reports.ts'
 import { servers } from './servers.ts'
 import { logNodesOf } from './shared-log.ts'
@@ -84,7 +84,16 @@ const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
   words,
   operation: (op, value) => english.say(reportOperation(op, value)),
   console: { examples: consoleExamples, parse: parseOperation },
-  views: { reportOperation, legend, glyph, summary, portrait, name: nameOf, report },
+  views: {
+    reportOperation,
+    legend,
+    glyph,
+    summary,
+    portrait,
+    name: nameOf,
+    place: placeOf,
+    report,
+  },
   // Real disks stall now and then, and a process needs a moment to come back.
   live: {
     config: { timeoutMs: 3_000, recoverEveryMs: 500, leaseMs: 3_000, idleMs: 5_000 },

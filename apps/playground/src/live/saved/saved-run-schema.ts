@@ -1,5 +1,6 @@
 import { between, recordSchemas } from '@lockstep/grader/internal/record-schema'
 import { pictureKinds } from '@lockstep/sim'
+import { serverKinds } from '@lockstep/sim/internal'
 import * as v from 'valibot'
 import type { LiveStanding } from '../../session/live-verdict-protocol.ts'
 import { faultSchema } from '../../session/requests.ts'
@@ -48,12 +49,15 @@ const group = v.object({
   name,
   title: label,
   note: optional(label),
+  kind: optional(v.picklist(serverKinds)),
   members: names,
   calls: optional(names),
   epoch: optional(name),
   pictures: optional(few(v.picklist(pictureKinds))),
   lesson: optional(name),
 })
+
+const place = v.object({ kind: v.picklist(serverKinds), tier: number, card: optional(label) })
 
 const opened = v.object({
   type: v.literal('opened'),
@@ -68,6 +72,7 @@ const opened = v.object({
   system: optional(
     v.object({ groups: few(group), clientsTitle: optional(label), roles: names, rules: names }),
   ),
+  places: optional(few(v.tuple([name, place]))),
   fromRow: count,
 })
 

@@ -7,10 +7,10 @@ interface IconProps {
   readonly 'aria-label'?: string
 }
 
-type Icon = (props: IconProps) => JSX.Element
+export type Icon = (props: IconProps) => JSX.Element
 
 /** An icon of outlines on a grid of 24 by 24. Screen readers skip it unless it has a label. */
-function icon(...paths: readonly string[]): Icon {
+export function icon(...paths: readonly string[]): Icon {
   return (props) => (
     <svg
       width={props.size}

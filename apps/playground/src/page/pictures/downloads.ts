@@ -9,7 +9,10 @@ export const pictureParts = {
   system: download(() => import('./system/tiers/party-tiers.tsx')),
 } as const
 
-/** A composed lab's architecture, and the bar of an opened group. */
+/** The Lab's tiers. */
+export const architectureParts = download(() => import('./system/architecture/architecture.tsx'))
+
+/** A composed lab's rules and requests, and the bar of an opened group. */
 export const systemParts = download(() => import('./system/system.tsx'))
 
 /** Never rejects. A failure is shown in the place of its picture. */

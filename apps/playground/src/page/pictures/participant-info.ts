@@ -17,7 +17,7 @@ export interface ParticipantInfo {
 }
 
 /** Whether a server has no link to most of the others, as on the minority side of a partition. */
-function isCutOff(run: Run, id: NodeId, row: number): boolean {
+export function isCutOff(run: Run, id: NodeId, row: number): boolean {
   const peers = run.isClient(id) ? [] : run.nodesAt(row).filter((peer) => peer !== id)
   return peers.filter((peer) => run.states.link(id, peer, row).cut).length > peers.length / 2
 }

@@ -34,8 +34,6 @@ export interface PictureSetup {
   /** The row of the step before. Tiers label the messages after it. */
   readonly stepFrom?: number
   readonly hidesRoutine?: boolean
-  /** Whether tiers leave out the clients of a load, and keep their cards small. The Lab has little room. */
-  readonly isCompact?: boolean
   /** The nodes whose logs are drawn. Defaults to all. */
   readonly logs?: readonly NodeId[] | undefined
   /** The group of a composed lab to which the picture is restricted. */
@@ -95,7 +93,9 @@ export function kindsOf(run: Run): ReadonlySet<PictureKind> {
 }
 
 /** Whether a run has a database or the like, and thus tiers. */
-export function hasStores({ summaries }: Run): boolean {
+export function hasStores({ header, summaries }: Run): boolean {
+  // A live run has its places before any of its processes has reported.
+  if (header.places !== undefined) return true
   return [...summaries.all.values()].some(({ values: [first] }) => first?.shape === 'drum')
 }
 

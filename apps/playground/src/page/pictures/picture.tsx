@@ -1,9 +1,9 @@
 import type { PictureKind } from '@lockstep/sim'
-import { createSignal, type JSX, Match, onCleanup, Show, Switch } from 'solid-js'
+import { createSignal, type JSX, Match, onCleanup, Switch } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { texts } from '../texts.ts'
 import { Boxes } from './boxes/boxes.tsx'
-import { pictureParts, systemParts } from './downloads.ts'
+import { architectureParts, pictureParts } from './downloads.ts'
 import { Lanes } from './lanes/lanes.tsx'
 import { Logs } from './logs/logs.tsx'
 import type { PictureInput, PictureSetup } from './picture-input.ts'
@@ -25,6 +25,8 @@ export function Picture(props: {
   const throttledInput = (): PictureInput => ({ ...props.setup, moment: player.shown() })
   const isHighlighted = (): boolean =>
     view.screen() === 'lesson' && !props.isMain && guide.targets().includes('logs')
+  // A lesson's tiers grow with its story. Everywhere else they hold still.
+  const isArchitecture = (): boolean => props.kind === 'system' && view.screen() !== 'lesson'
   return (
     <div
       class="picture"
@@ -32,7 +34,7 @@ export function Picture(props: {
       data-kind={props.kind}
       role="group"
       aria-label={texts.pictures.kinds[props.kind]}
-      tabindex={props.kind === 'ring' ? undefined : 0}
+      tabindex={props.kind === 'ring' || isArchitecture() ? undefined : 0}
     >
       <Switch>
         <Match when={props.kind === 'ring'}>
@@ -42,8 +44,18 @@ export function Picture(props: {
             )}
           </pictureParts.ring.Show>
         </Match>
+        <Match when={isArchitecture()}>
+          <architectureParts.Show>
+            {({ Architecture }) => <Architecture input={throttledInput()} moment={exact()} />}
+          </architectureParts.Show>
+        </Match>
         <Match when={props.kind === 'system'}>
-          <SystemPicture input={throttledInput()} open={(group) => props.open?.(group)} />
+          <pictureParts.system.Show>
+            {({ PartyTiers }) => (
+              <PartyTiers input={throttledInput()} open={(group) => props.open?.(group)} />
+            )}
+          </pictureParts.system.Show>
+          <Point />
         </Match>
         <Match when={props.kind === 'lanes'}>
           <Lanes input={perFrameInput()} />
@@ -66,21 +78,5 @@ export function Picture(props: {
         </Match>
       </Switch>
     </div>
-  )
-}
-
-/** A composed lab's services may be many, so outside of a lesson each of its groups is one card. */
-function SystemPicture(props: { input: PictureInput; open: (group: string) => void }): JSX.Element {
-  const { view } = useApp()
-  return (
-    <Show
-      when={props.input.run.header.system === undefined || view.screen() === 'lesson'}
-      fallback={<systemParts.Show>{({ System }) => <System {...props} />}</systemParts.Show>}
-    >
-      <pictureParts.system.Show>
-        {({ PartyTiers }) => <PartyTiers {...props} />}
-      </pictureParts.system.Show>
-      <Point />
-    </Show>
   )
 }

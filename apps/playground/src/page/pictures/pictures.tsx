@@ -53,10 +53,9 @@ export function Pictures(props: { run: Run; code?: Component | undefined }): JSX
       ? { ...own, ...guide.steps()[guide.index()] }
       : { ...own, hidesRoutine: false, logs: nodes() }
   })
-  const setup = createMemo(() => ({
-    ...setupOf(run(), staging(), guide.lastAt(), model.recording.judged()?.verdicts ?? []),
-    isCompact: view.screen() === 'lab' && run().header.scenario.load !== undefined,
-  }))
+  const setup = createMemo(() =>
+    setupOf(run(), staging(), guide.lastAt(), model.recording.judged()?.verdicts ?? []),
+  )
   const [opened, setOpened] = createSignal<string>()
   // The next step of a lesson speaks of its own picture.
   createEffect(on(guide.index, () => setOpened(undefined), { defer: true }))

@@ -9,7 +9,7 @@ import type {
   SummaryChange,
 } from '../../session/protocol.ts'
 import type { Editing } from '../../session/experiment-protocol.ts'
-import type { SystemOutline } from '../../session/system.ts'
+import type { ServerPlaces, SystemOutline } from '../../session/system.ts'
 import { Changes, ChangesByKey } from './changes.ts'
 import { ClientOperations } from './client-operations.ts'
 import { Flights } from './flights.ts'
@@ -31,6 +31,7 @@ export interface RunHeader {
   readonly epoch: string
   readonly speech?: RunVocabulary
   readonly system?: SystemOutline
+  readonly places?: ServerPlaces
   /** Why this scenario cannot run live, although its lab can. */
   readonly notLive?: string
   readonly editing?: Editing

@@ -71,11 +71,16 @@ function ordersBox({ given: batches, countsAlone }: IdNodeView): Box {
   }
 }
 
-/** The newest segment and counter ids. They stay in use after a crash. */
+/** The newest segment and counter ids. They stay in use after a crash. Ids of several sources name theirs. */
 function issuedBox({ given: batches }: IdNodeView): readonly Box[] {
+  const isMixed = batches.some(({ kind }) => kind !== batches[0]?.kind)
   const rows = batches
     .filter(({ kind }) => kind !== 'snowflake')
     .slice(-issuedMax)
-    .map(({ kind, ids }) => ({ name: countedText(ids), unique: `${kind} ${ids[0]}` }))
+    .map(({ kind, ids }) => ({
+      name: countedText(ids),
+      unique: `${kind} ${ids[0]}`,
+      ...(isMixed && { value: { say: `kind-${kind}` } }),
+    }))
   return rows.length === 0 ? [] : [{ title: { say: 'issued' }, rows, isDurable: true }]
 }

@@ -16,7 +16,13 @@ export interface RedisGroupOptions {
 
 /** The lock lab's Redis servers, as a group for `composeLab`. Reach them with `connectRedisLocks`. */
 export function redisGroup({ name, layout, downAfterMs = 300 }: RedisGroupOptions): Group {
-  const common = { name, lab: 'lock', leader: masterAmong, pictures: ['lanes', 'boxes'] } as const
+  const common = {
+    name,
+    lab: 'lock',
+    kind: 'cache',
+    leader: masterAmong,
+    pictures: ['lanes', 'boxes'],
+  } as const
   const durable = { scripts: soundScripts, isDurable: true }
   switch (layout.topology) {
     case 'single': {

@@ -28,6 +28,7 @@ export interface PlainRedisView {
   /** The wall clock, from which the keys' TTLs count. */
   readonly wallMs: Milliseconds
   readonly isMaster: boolean
+  readonly hasPeer: boolean
   /** The role that Sentinel has given it in place of its first one. */
   readonly newRole: 'master' | 'replica' | undefined
 }
@@ -118,6 +119,7 @@ export class PlainRedis implements Process<Message, boolean, never> {
       keys: this.#liveKeys(),
       wallMs: this.#context.wall(),
       isMaster: this.#isMaster,
+      hasPeer: this.#peer !== undefined,
       newRole: this.#isMaster === this.#beganAsMaster ? undefined : role,
     }
   }

@@ -68,15 +68,22 @@ export function textbookGlyph(any: Message): Glyph | undefined {
 }
 
 export function textbookPortrait(view: TextbookView): Portrait {
-  if (view.is === 'sentinel')
-    return { spans: view.suspects ? [{ key: 'silent', label: { say: 'no-pong' } }] : [] }
+  if (view.is === 'sentinel') {
+    const master = { name: { say: 'note-master' }, value: { say: 'name', node: view.master } }
+    return {
+      spans: view.suspects ? [{ key: 'silent', label: { say: 'no-pong' } }] : [],
+      boxes: [{ title: { say: 'own-view' }, rows: [master] }],
+    }
+  }
   if (view.is === 'plain office') {
     const colour = colourOf(view.id)
     const held = view.locks.map(
       ({ resource, leftMs, validity }): Span => ({
         key: resource,
         label:
-          validity === undefined ? { say: 'holds-plain' } : { say: 'holds-valid', ...validity },
+          validity === undefined
+            ? { say: 'holds-plain', lock: resource }
+            : { say: 'holds-valid', ...validity },
         colour,
         exclusive: resource,
         ...(view.knowsExpiry && leftMs !== undefined && { forMs: leftMs }),
@@ -99,6 +106,7 @@ export function textbookPortrait(view: TextbookView): Portrait {
   const rows = view.keys.map((one) => ({
     name: `lock:${one.key}`,
     value: { say: 'name', node: holderOf(one) },
+    colour: colourOf(holderOf(one)),
   }))
   return { spans: [...role, ...keys], boxes: [{ title: { say: 'keys' }, rows }] }
 }

@@ -36,13 +36,14 @@ export class Architecture {
 
   get outlines(): readonly GroupOutline[] {
     return this.groups.map((group) => {
-      const { name, title, note, calls, pictures, lesson } = group
+      const { name, title, note, kind, calls, pictures, lesson } = group
       const epoch = this.lenderOf(group)?.views.legend.epoch
       return {
         name,
         title,
         members: membersOf(group),
         ...(note && { note }),
+        ...(kind && { kind }),
         ...(calls && { calls }),
         ...(pictures && { pictures }),
         ...(lesson && { lesson }),

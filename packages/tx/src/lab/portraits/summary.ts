@@ -1,9 +1,11 @@
 import type { Fact, NodeId } from '@lockstep/process'
-import type { Label, Legend, ResolvedScenario, Summary } from '@lockstep/sim'
-import { modeOf, modesIn, type TxLabConfig } from '../config.ts'
+import type { Label, Legend, ResolvedScenario, ServerPlace, Summary } from '@lockstep/sim'
+import { isSeata, modeOf, modesIn, type TxLabConfig } from '../config.ts'
 import { english } from '../english.ts'
 import { textbookName, textbookSummary } from './textbook.ts'
-import { bankOf } from '../services.ts'
+import { brokerId } from '../outbox/messages.ts'
+import { tcId } from '../seata/messages.ts'
+import { bankOf, layoutOf } from '../services.ts'
 import { logNodesOf } from '../shared-log.ts'
 import { banks } from '../work.ts'
 import { modeNames } from './four-modes.ts'
@@ -43,6 +45,21 @@ export function nameOf(id: NodeId, { nodes, config }: ResolvedScenario): Label |
   return nodes === 1 ? { say } : { say: `${say}-n`, number }
 }
 
+/** Those who run transactions stand first, then the services and the shared log, and the banks last. */
+export function placeOf(id: NodeId, scenario: ResolvedScenario): ServerPlace {
+  const config = scenario.config as TxLabConfig
+  if (banks.some((bank) => bank === id)) return { kind: 'database', tier: 2 }
+  if (bankOf.has(id)) return { kind: 'application', tier: 1 }
+  if (id === brokerId) return { kind: 'queue', tier: 0 }
+  if (logNodesOf(config).includes(id)) {
+    const tier = layoutOf(config) === undefined ? 2 : 1
+    return { kind: 'ensemble', tier, card: { say: 'decision-log' } }
+  }
+  const isTextbook = isSeata(config) || config.textbook !== undefined
+  const coordinates = id === tcId || !isTextbook || modeOf(id, config.mode) === 'saga'
+  return { kind: coordinates ? 'coordinator' : 'application', tier: 0 }
+}
+
 /** A participant's summary for the cluster view. It has the colour of its oldest transaction's phase. */
 export function summary(view: unknown): Summary {
   const textbook = textbookSummary(view)
@@ -51,7 +68,9 @@ export function summary(view: unknown): Summary {
   return { ...appearance, ...english.noted(note), epoch: portrait(view).spans?.[0]?.colour ?? 0 }
 }
 
-function appearanceOf(view: View): Pick<Summary, 'shape' | 'role'> & { readonly note: Fact } {
+function appearanceOf(
+  view: View,
+): Pick<Summary, 'shape' | 'role' | 'isLeader'> & { readonly note: Fact } {
   const bank = { shape: 'drum', role: 'participant' } as const
   if (view.is === 'node') {
     const note = view.isStandby
@@ -81,6 +100,7 @@ function appearanceOf(view: View): Pick<Summary, 'shape' | 'role'> & { readonly 
   return {
     shape: 'square',
     role: 'decision log',
+    isLeader: view.role === 'leader',
     note: view.role === 'leader' ? { say: 'note-leader' } : { say: 'note-replica' },
   }
 }

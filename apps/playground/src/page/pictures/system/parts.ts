@@ -7,8 +7,6 @@ import { appearanceAt, type NodeAppearance } from '../../stage/appearance.ts'
 import { texts } from '../../texts.ts'
 import { speakerOf } from '../../translate-run.ts'
 import type { PictureInput } from '../picture-input.ts'
-import { type Call, callsOf, clientsBox } from './calls.ts'
-import { systemTexts } from './texts.ts'
 
 /** A server in its group's box. */
 export interface Member extends NodeAppearance {
@@ -25,13 +23,6 @@ export interface HeldRow {
   readonly value: string
   readonly isWrong: boolean
   readonly colour: number | undefined
-}
-
-/** An arrow with the state of the links that it stands for. */
-export interface Arrow extends Call {
-  /** Whether a message other than a heartbeat is in flight, in either direction. */
-  readonly isBusy: boolean
-  readonly cut: 'none' | 'some' | 'all'
 }
 
 /** The rows of all members of a box, unless its tier is crowded. */
@@ -101,25 +92,6 @@ export function membersOf(
   })
 }
 
-/** What a replicated store holds, by its leader or else a running member: how far its log is committed, or its first rows. */
-export function heldByEnsemble(
-  { run, moment }: PictureInput,
-  { members }: GroupOutline,
-  count: number,
-): readonly HeldRow[] {
-  const running = members
-    .map((id) => appearanceAt(run, id, moment))
-    .filter(({ status }) => status !== 'down')
-  const shown = running.find(({ summary }) => summary?.shape === 'double-ring') ?? running[0]
-  if (shown === undefined) return []
-  const { id, summary, note } = shown
-  const rows =
-    summary?.log === undefined
-      ? linesOf((run.portraits.after(id, moment.row)?.boxes ?? []).map(withNotesAsValues), count)
-      : [{ name: systemTexts.entries, value: texts.count(summary.log.commit) }, { name: note }]
-  return rows.map((line) => heldRow(run, line))
-}
-
 /** A note needs no line of its own where its row has no value. */
 function withNotesAsValues(box: Box): Box {
   const rows = box.rows.map((row) => {
@@ -132,30 +104,6 @@ function withNotesAsValues(box: Box): Box {
 function heldRow(run: Run, { name, value = '', isWrong = false, colour }: BoxRow): HeldRow {
   const speaker = speakerOf(run)
   return { name: speaker.say(name), value: speaker.say(value), isWrong, colour }
-}
-
-export function arrowsOf(
-  { run, moment: { row } }: PictureInput,
-  groups: readonly GroupOutline[],
-): readonly Arrow[] {
-  const clients = run.header.clients.filter((id) => run.active.has(id) && id !== finalReaderId)
-  const idsOf = (name: string): readonly NodeId[] =>
-    name === clientsBox ? clients : (groups.find((one) => one.name === name)?.members ?? [])
-  const flying: (readonly NodeId[])[] = []
-  run.flights.inFlight(row, ({ from, to, glyph }) => {
-    if (glyph?.isQuiet !== true) flying.push([from, to])
-  })
-  return callsOf(groups).map((call) => {
-    const [callers, called] = [idsOf(call.from), idsOf(call.to)]
-    const cuts = callers.flatMap((one) => called.map((other) => isCut(run, one, other, row)))
-    return {
-      ...call,
-      isBusy: flying.some((ends) =>
-        [callers, called].every((side) => ends.some((id) => side.includes(id))),
-      ),
-      cut: !cuts.includes(true) ? 'none' : cuts.includes(false) ? 'some' : 'all',
-    }
-  })
 }
 
 /** The operations that have begun, in that order. The final reads are not part of the work. */
@@ -174,7 +122,7 @@ function rowsShown({ members }: GroupOutline, rows: number): number {
   return Math.floor(rows / members.length)
 }
 
-function isCut(run: Run, one: NodeId, other: NodeId, row: number): boolean {
+export function isCut(run: Run, one: NodeId, other: NodeId, row: number): boolean {
   return run.states.link(one, other, row).cut || run.states.link(other, one, row).cut
 }
 

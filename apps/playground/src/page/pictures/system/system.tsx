@@ -3,7 +3,7 @@ import { createEffect, createMemo, createSignal, type JSX, on, Show } from 'soli
 import type { OperationCard } from '../../../session/protocol.ts'
 import { useApp } from '../../app/context.ts'
 import type { PictureInput } from '../picture-input.ts'
-import { Architecture } from './architecture.tsx'
+import { GroupsCard } from './groups-card.tsx'
 import { RequestCard } from './request-card.tsx'
 import { RulesCard } from './rules-card.tsx'
 import { rulesAt } from './rules.ts'
@@ -11,8 +11,11 @@ import { latestOf, requestsAt, waterfallOf } from './waterfall.ts'
 
 export { GroupBar } from './group-bar.tsx'
 
-/** A composed lab's architecture, beside its rules and the way of one request. */
-export function System(props: { input: PictureInput; open: (group: string) => void }): JSX.Element {
+/** A composed lab's rules, the way of one request, and its groups, which `open` their own pictures. */
+export function Request(props: {
+  input: PictureInput
+  open: (group: string) => void
+}): JSX.Element {
   const { model } = useApp()
   // The request stays when the user selects a node, for example to crash it.
   const [pinnedId, setPinnedId] = createSignal<number>()
@@ -25,10 +28,6 @@ export function System(props: { input: PictureInput; open: (group: string) => vo
     setPinnedId(operation?.id)
     model.select(operation && { kind: 'operation', id: operation.id })
   }
-  // An edit brings equal groups as new objects. The boxes must stay, because one may have the focus.
-  const groups = createMemo(() => props.input.run.header.system?.groups ?? [], [], {
-    equals: (a, b) => a === b || JSON.stringify(a) === JSON.stringify(b),
-  })
   const requests = createMemo(() => requestsAt(props.input))
   const pinned = (): OperationCard | undefined => requests().find(({ id }) => id === pinnedId())
   const harm = () => model.recording.judged()?.harm
@@ -42,24 +41,17 @@ export function System(props: { input: PictureInput; open: (group: string) => vo
   })
   return (
     <div class="system" data-testid="system">
-      <Architecture
+      <Show when={rules().length > 0}>
+        <RulesCard rules={rules()} />
+      </Show>
+      <RequestCard
         input={props.input}
-        groups={groups()}
-        bars={waterfall()?.bars ?? []}
-        open={props.open}
+        requests={requests()}
+        waterfall={waterfall()}
+        isPinned={pinned() !== undefined}
+        follow={follow}
       />
-      <div class="system-side">
-        <Show when={rules().length > 0}>
-          <RulesCard rules={rules()} />
-        </Show>
-        <RequestCard
-          input={props.input}
-          requests={requests()}
-          waterfall={waterfall()}
-          isPinned={pinned() !== undefined}
-          follow={follow}
-        />
-      </div>
+      <GroupsCard input={props.input} open={props.open} />
     </div>
   )
 }

@@ -6,15 +6,12 @@ import type { Run } from '../../run/run.ts'
 import { speakerOf } from '../../translate-run.ts'
 import { type ShownOperation, shownOperations } from '../participant-info.ts'
 import type { PictureInput } from '../picture-input.ts'
-import type { Call, Card } from './calls.ts'
 import { begunOperations, hasEnded } from './parts.ts'
 
 /** A part of a request. `from` and `to` are fractions of the waterfall's width. */
 export interface Bar {
   readonly name: string
   readonly group: string
-  /** Who reported it first. */
-  readonly node: NodeId | undefined
   /** Microseconds. */
   readonly took: number
   readonly from: number
@@ -87,14 +84,13 @@ export function waterfallOf(input: PictureInput, card: OperationCard): Waterfall
   // A server may go on after its response, or after the client has given up.
   const length = Math.max(1, took, ...reports.map(({ row }) => run.timeOf(row) - invokedAt))
   const groups = run.header.system?.groups ?? []
-  const bars = stepsOf(run, reports).map(({ last, beganAt, node }): Bar => {
+  const bars = stepsOf(run, reports).map(({ last, beganAt }): Bar => {
     const isOpen = last.isOpen === true
     const end = isOpen ? invokedAt + length : run.timeOf(last.row)
     const own = isOpen ? end - beganAt : last.tookMs * 1000
     return {
       name: speaker.say(last.name),
       group: last.group,
-      node,
       took: own,
       from: Math.max(0, end - own - invokedAt) / length,
       to: (end - invokedAt) / length,
@@ -105,24 +101,6 @@ export function waterfallOf(input: PictureInput, card: OperationCard): Waterfall
   })
   const client = speaker.name(run.clientOf(card.client))
   return { operation, client, took, hasEnded: hasEnded(card, moment.at), bars }
-}
-
-/** The call that each part took: that of the replica which reported it, or else of one which reported another part. */
-export function waysOf(
-  bars: readonly Pick<Bar, 'group' | 'node'>[],
-  calls: readonly Call[],
-  cards: readonly Card[],
-): readonly (Call | undefined)[] {
-  const cardNamed = (name: string): Card | undefined => cards.find((one) => one.name === name)
-  const wayOver = (group: string, reports: typeof bars): Call | undefined =>
-    calls.find(
-      ({ from, to }) =>
-        cardNamed(to)?.group === group &&
-        [from, to]
-          .map((name) => cardNamed(name)?.replica)
-          .every((id) => id === undefined || reports.some(({ node }) => node === id)),
-    )
-  return bars.map((bar) => wayOver(bar.group, [bar]) ?? wayOver(bar.group, bars))
 }
 
 type Report = Run['trace']['requestSpans'][number]

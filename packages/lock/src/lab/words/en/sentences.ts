@@ -5,8 +5,6 @@ export const sentences: Sentences = {
   // Participants.
   app: 'App {number}',
   database: 'Database',
-  master: 'Redis master',
-  replica: 'Redis replica',
   name: '{@node}',
 
   // Messages.
@@ -39,9 +37,9 @@ export const sentences: Sentences = {
   consensus: 'a consensus message',
 
   // Lanes and boxes.
-  holds: 'holds lock · token {token}',
+  holds: 'holds lock {lock} · token {token}',
   waits: 'waits',
-  'works-unlocked': 'lock lost, still working',
+  'works-unlocked': 'lock {lock} lost, still working',
   'own-view': 'What it believes',
   key: '{@node} · TTL {ttl} ms',
   queue: 'queue: {@nodes}',
@@ -92,13 +90,14 @@ export const sentences: Sentences = {
 
   // The locks of the textbook, Redisson and Curator.
   sentinel: 'Sentinel',
+  sentinels: 'Sentinels',
   'nth-sentinel': 'Sentinel {number}',
   'vote-for-me': 'vote for me',
   'try-lock': 'lock, TTL {ttl}',
   'del-if-mine': 'DEL if mine',
   'get-master': 'master?',
   'no-pong': 'no PONG',
-  'holds-plain': 'holds lock',
+  'holds-plain': 'holds lock {lock}',
   'holds-valid': 'holds for {ttlMs} − {elapsedMs} − {driftMs} = {validMs} ms',
   'key-of': 'key = {@node}',
   'now-master': 'promoted to master',

@@ -5,8 +5,6 @@ export const sentences: Sentences = {
   // Participants.
   app: '应用 {number}',
   database: '数据库',
-  master: 'Redis 主节点',
-  replica: 'Redis 从节点',
   name: '{@node}',
 
   // Messages.
@@ -39,9 +37,9 @@ export const sentences: Sentences = {
   consensus: '共识消息',
 
   // Lanes and boxes.
-  holds: '持有锁 · 令牌 {token}',
+  holds: '持有锁 {lock} · 令牌 {token}',
   waits: '等待',
-  'works-unlocked': '锁已丢失，仍在执行',
+  'works-unlocked': '锁 {lock} 已丢失，仍在执行',
   'own-view': '它所认为的状态',
   key: '{@node} · TTL {ttl} ms',
   queue: '队列：{@nodes}',
@@ -92,13 +90,14 @@ export const sentences: Sentences = {
 
   // The locks of the textbook, Redisson and Curator.
   sentinel: '哨兵',
+  sentinels: '哨兵',
   'nth-sentinel': '哨兵 {number}',
   'vote-for-me': '请求投票',
   'try-lock': '加锁，TTL {ttl}',
   'del-if-mine': '是自己的才 DEL',
   'get-master': '主节点是谁',
   'no-pong': 'PING 无响应',
-  'holds-plain': '持有锁',
+  'holds-plain': '持有锁 {lock}',
   'holds-valid': '有效期 {ttlMs} − {elapsedMs} − {driftMs} = {validMs} ms',
   'key-of': 'key = {@node}',
   'now-master': '已提升为主节点',

@@ -65,12 +65,9 @@ export function linksOf(
   const isNumbered = stepFrom !== undefined && told.length > 1
   const tierOf = (name: string): number =>
     tiers.findIndex((tier) => tier.some((party) => party.name === name))
-  const staysDrawn = ({ from, to }: Exchange): boolean =>
-    input.isCompact === true
-      ? tierOf(from) <= tierOf(to)
-      : stepFrom === undefined || byLink.size <= earlierMax
-  const drawn = [...byLink.values()].filter((all) =>
-    all.some((one) => staysDrawn(one) || told.includes(one)),
+  const staysDrawn = stepFrom === undefined || byLink.size <= earlierMax
+  const drawn = [...byLink.values()].filter(
+    (all) => staysDrawn || all.some((one) => told.includes(one)),
   )
   return drawn.flatMap((all) =>
     all.slice(-1).map(({ from, to, request }) => {

@@ -1,6 +1,6 @@
 /** Who gets a card, in which tier, and what it holds. */
 import type { NodeId } from '@lockstep/process'
-import { type GroupOutline, personId } from '@lockstep/sim'
+import type { GroupOutline } from '@lockstep/sim'
 import type { Run } from '../../../run/run.ts'
 import { texts } from '../../../texts.ts'
 import { speakerOf } from '../../../translate-run.ts'
@@ -41,15 +41,13 @@ export function tiersOf({
     .filter(({ length }) => length > 0)
 }
 
-/** Without the parties that a lesson has not named yet, or without the clients of a load. */
+/** Without the parties that a lesson has not named yet. */
 export function introducedTiers(
-  { run, introduced, isCompact }: PictureSetup,
+  { introduced }: PictureSetup,
   tiers: readonly (readonly Party[])[],
 ): readonly (readonly Party[])[] {
   const isIntroduced = ({ members }: Party): boolean =>
-    isCompact === true
-      ? members.some((id) => id === personId || !run.isClient(id))
-      : introduced === undefined || members.some((id) => introduced.includes(id))
+    introduced === undefined || members.some((id) => introduced.includes(id))
   return tiers.map((parties) => parties.filter(isIntroduced)).filter(({ length }) => length > 0)
 }
 
@@ -86,7 +84,7 @@ export function contentsOf(
   const { down, paused, cutOff } = texts.pictures
   const faults = info.notes.filter((note) => [down, paused, cutOff].includes(note))
   const isReplicated = members.length > 1 && run.summaries.after(id, moment.row)?.log !== undefined
-  const boxes = isReplicated ? [] : fitted(input, id, heldBy(input, id))
+  const boxes = isReplicated ? [] : heldBy(input, id)
   const isNew = (title: string): boolean => !info.name.toLowerCase().includes(title.toLowerCase())
   const [only] = boxes.length === 1 && faults.length === 0 ? boxes : []
   return {
@@ -95,20 +93,6 @@ export function contentsOf(
     notes: only?.note === '' ? [only.title].filter(isNew) : faults,
     boxes: only?.note === '' ? [{ ...only, title: '' }] : boxes,
   }
-}
-
-const compactRowsMax = { store: 4, service: 2 } as const
-
-/** A compact card has the first box that holds anything, with its marked rows and then its newest. */
-function fitted(input: PictureInput, id: NodeId, boxes: readonly ShownBox[]): readonly ShownBox[] {
-  if (input.isCompact !== true) return boxes
-  const most = compactRowsMax[storesData(input.run, id) ? 'store' : 'service']
-  const isMarked = (row: ShownBox['rows'][number]): boolean =>
-    row.isWrong || row.colour !== undefined
-  const shown = boxes.find(({ rows }) => rows.some((row) => row.isWrong)) ?? boxes[0]
-  if (shown === undefined) return []
-  const kept = shown.rows.toSorted((a, b) => Number(isMarked(a)) - Number(isMarked(b))).slice(-most)
-  return [{ ...shown, rows: shown.rows.filter((row) => kept.includes(row)) }]
 }
 
 /** What a participant holds: its state machine, or else its boxes, or else what its lane would show. */

@@ -10,8 +10,7 @@ import { introducedTiers, type Party, tiersOf } from './parties.ts'
 import { PartyCard } from './party-card.tsx'
 import { type Placement, Tiers } from './tiers.tsx'
 
-const tierMinPx = { usual: 250, compact: 160 } as const
-const labelsMax = { wide: 6, narrow: 3 } as const
+const labelsMax = { columns: 6, rows: 3 } as const
 /** The part of its last stretch at which a lost message ends. */
 const lostAt = 0.6
 
@@ -25,10 +24,9 @@ export function PartyTiers(props: {
   )
   const tiers = createMemo(() => introducedTiers(props.input, all()))
   return (
-    <div class="parties" classList={{ compact: props.input.isCompact === true }}>
+    <div class="parties">
       <Tiers
         tiers={tiers().map((parties) => parties.map(({ name }) => name))}
-        tierMinPx={tierMinPx[props.input.isCompact === true ? 'compact' : 'usual']}
         card={(name) => (
           <Show
             when={all()
@@ -41,15 +39,7 @@ export function PartyTiers(props: {
       >
         {(placement) => (
           <Links
-            links={linksOf(
-              props.input,
-              tiers(),
-              labelsMax[
-                placement.arrangement() === 'columns' && props.input.isCompact !== true
-                  ? 'wide'
-                  : 'narrow'
-              ],
-            )}
+            links={linksOf(props.input, tiers(), labelsMax[placement.arrangement()])}
             placement={placement}
           />
         )}

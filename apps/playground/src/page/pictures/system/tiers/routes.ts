@@ -1,8 +1,8 @@
 /** Routes arrows through the gaps between the cards of tiers. */
 import type { Point, Rect } from '../../../stage/geometry.ts'
 
-/** Tiers stand side by side, or on a narrow screen one below the other. If a tier does not fit there, all cards form a stack. */
-export type Arrangement = 'columns' | 'rows' | 'stack'
+/** Tiers stand side by side, or on a narrow screen one below the other. */
+export type Arrangement = 'columns' | 'rows'
 
 /** How far from a card's corner an arrow stays. */
 const insetPx = 16
@@ -22,16 +22,6 @@ export function routeOf(
     )
   const isDown = to.y > from.y
   const leaving = isDown ? from.y + from.height : from.y
-  if (arrangement === 'stack' && to.x > from.x + insetPx) {
-    const [x, y] = [from.x + insetPx, to.y + to.height / 2]
-    // The replicas of a service stand one below the other, and share the line that leaves the last.
-    const passed = cards.filter((one) => one.x === from.x && from.y < one.y && one.y < to.y)
-    return [
-      { x, y: Math.max(leaving, ...passed.map((one) => one.y + one.height)) },
-      { x, y },
-      { x: to.x, y },
-    ]
-  }
   if (to.x >= from.x + from.width) return across(from, from.x + from.width, to, to.x, 0)
   if (from.x >= to.x + to.width) return across(from, from.x, to, to.x + to.width, clearPx)
   const x = (Math.max(from.x, to.x) + Math.min(from.x + from.width, to.x + to.width)) / 2

@@ -16,24 +16,21 @@ export interface Placement {
 interface Props {
   /** The names of the cards, with the callers first and the stores last. */
   tiers: readonly (readonly string[])[]
-  /** The width that a tier needs beside the others, with its gap. */
-  tierMinPx: number
-  /** The indentation of each card in a stack, in their order there. Without it, narrow tiers are rows. */
-  stack?: ReadonlyMap<string, number>
   card: (name: string) => JSX.Element
   /** What lies over the cards: arrows and their labels. */
   children: (placement: Placement) => JSX.Element
 }
 
+/** The width that a tier needs beside the others, with its gap. */
+const tierMinPx = 250
+
 /** Services and stores as cards in tiers, with arrows between them. */
 export function Tiers(props: Props): JSX.Element {
   const [size, watchSize] = createSize()
   const [areas, watch] = createAreas()
-  const arrangement = createMemo((): Arrangement => {
-    if (size().width >= props.tiers.length * props.tierMinPx) return 'columns'
-    return props.stack === undefined ? 'rows' : 'stack'
-  })
-  const stacked = createMemo(() => [...(props.stack?.keys() ?? [])])
+  const arrangement = createMemo(
+    (): Arrangement => (size().width >= props.tiers.length * tierMinPx ? 'columns' : 'rows'),
+  )
   const cards = (): readonly Rect[] => [...areas().values()]
   const route: Placement['route'] = (from, to) => {
     const [a, b] = [areas().get(from), areas().get(to)]
@@ -54,12 +51,7 @@ export function Tiers(props: Props): JSX.Element {
           <div class="tier">
             <For each={tier()}>
               {(name) => (
-                <div
-                  class="tier-card"
-                  data-party={name}
-                  style={{ '--indent': props.stack?.get(name), '--order': stacked().indexOf(name) }}
-                  ref={watch}
-                >
+                <div class="tier-card" data-party={name} ref={watch}>
                   {props.card(name)}
                 </div>
               )}
