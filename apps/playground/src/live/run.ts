@@ -45,14 +45,6 @@ const flushEveryMs = 50
 /** A request that a live run answers. */
 export type LiveRunRequest = RunRequest | LiveVerdictRequest
 
-/** The host says when a scenario begins, and it must find the cluster untouched. */
-const refusedWhileHeld: ReadonlySet<LiveRunRequest['type']> = new Set([
-  'fault',
-  'operate',
-  'members',
-  'conclude',
-])
-
 export interface LiveRunOptions {
   readonly lab: Lab
   readonly source: LiveSource
@@ -95,7 +87,6 @@ export class LiveRun {
   #directory: LiveDirectory | undefined
   #cluster: Cluster | undefined
   #running: Running | undefined
-  #isHeld: boolean
   #ticking: NodeJS.Timeout | undefined
   /** By `performance.now()`; `undefined` until the work has begun. Processes that boot delay nobody's request. */
   #tickDueMs: number | undefined
@@ -104,7 +95,6 @@ export class LiveRun {
   constructor(options: LiveRunOptions) {
     const { lab, source } = options
     this.#options = options
-    this.#isHeld = source.held === true
     const originMs = Date.now()
     this.#plan = planLive(lab, source, originMs)
     const { scenario, factor, stepping, emulation } = this.#plan
@@ -163,7 +153,6 @@ export class LiveRun {
     })
     this.#adjustments.add(...this.#plan.adjustments)
     this.#watermark.advance()
-    if (this.#isHeld) this.#feed.send({ type: 'hold', isHeld: true })
     this.#begun = this.#start()
     return this.#begun
   }
@@ -175,14 +164,6 @@ export class LiveRun {
     } catch (error) {
       return errorResponse(error, request.request, this.#lab.words.zh)
     }
-  }
-
-  /** Lets the work of a held run begin, as soon as its processes run. */
-  release(): void {
-    if (!this.#isHeld) return
-    this.#isHeld = false
-    this.#feed.send({ type: 'hold', isHeld: false })
-    if (this.#running !== undefined) void this.#beginWork(this.#running)
   }
 
   rename(guest: NodeId, name: string): void {
@@ -235,7 +216,7 @@ export class LiveRun {
     const running = this.#partsOf({ cluster, name, secret: secret.text }, expected)
     this.#running = running
     running.world.clients.get(personId)
-    if (!this.#isHeld) void this.#beginWork(running)
+    void this.#beginWork(running)
     this.#ticking = setInterval(() => this.#tick(running), flushEveryMs)
   }
 
@@ -321,8 +302,6 @@ export class LiveRun {
 
   async #respond(asked: LiveRunRequest, by: NodeId): Promise<FromSession> {
     const { request } = asked
-    if (this.#isHeld && refusedWhileHeld.has(asked.type))
-      throw refusal('held', 'The host has not started the run yet.')
     switch (asked.type) {
       case 'fault':
       case 'operate':
@@ -343,6 +322,7 @@ export class LiveRun {
       case 'redo':
         throw refusal(`not-live.${asked.type}`, `A live cluster cannot ${asked.type} anything.`)
       case 'edit':
+      case 'extend':
       case 'form':
         throw refusal('not-live.edit', 'A live cluster has no scenario to edit. Simulate it first.')
       case 'look': {

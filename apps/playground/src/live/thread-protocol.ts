@@ -23,7 +23,6 @@ export type ToLiveThread =
     }
   | { readonly type: 'rename'; readonly guest: NodeId; readonly name: string }
   | { readonly type: 'dismiss'; readonly guest: NodeId }
-  | { readonly type: 'release' }
   | { readonly type: 'end' }
 
 export type FromLiveThread =

@@ -70,7 +70,6 @@ async function areaNamed(name: unknown): Promise<Lab> {
 
 async function receive(started: LiveRun, message: ToLiveThread): Promise<void> {
   if (message.type === 'end') await end()
-  else if (message.type === 'release') started.release()
   else if (message.type === 'rename') started.rename(message.guest, message.name)
   else if (message.type === 'dismiss') await started.dismiss(message.guest)
   else {

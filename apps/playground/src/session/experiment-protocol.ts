@@ -40,6 +40,8 @@ export type ExperimentRequest =
       readonly like?: Scenario
     }
   | { readonly type: 'edit'; readonly request: number; readonly edit: Edit }
+  /** Lets the load go on until a later time. Unlike an edit, this is not a step for `undo`. */
+  | { readonly type: 'extend'; readonly request: number; readonly untilMs: Milliseconds }
   /** Requests the form of the current scenario. */
   | { readonly type: 'form'; readonly request: number }
   /** Requests the form of any scenario, such as the one that a live run was started from. The current run stays. */
@@ -68,6 +70,8 @@ export interface Editing {
   readonly canRedo: boolean
   /** What had to change beside the edit. */
   readonly adjustments: readonly Adjustment[]
+  /** Whether the load was only extended, so that the cursor stays where it is. */
+  readonly isExtension: boolean
 }
 
 /** All that the user can change in a scenario. */

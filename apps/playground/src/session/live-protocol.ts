@@ -30,10 +30,7 @@ export const liveLimits = {
 export const heartbeatMs = 5_000
 
 /** What a live run starts from: a scenario, or only a lab and its settings. */
-export type LiveSource = {
-  /** The processes start, but no work begins and nobody can act until `start-live`. */
-  readonly held?: boolean
-} & (
+export type LiveSource =
   | {
       readonly scenario: Scenario
       /** The id of the lesson that the scenario comes from. */
@@ -45,7 +42,6 @@ export type LiveSource = {
       readonly settings?: object
       readonly flaws?: readonly string[]
     }
-)
 
 export type LiveRequest =
   /** Starts a live cluster of OS processes, and attaches to it. `secret` is the server's, if it has one. */
@@ -70,8 +66,6 @@ export type LiveRequest =
       readonly right: LinkRight
       readonly do: 'issue' | 'withdraw'
     }
-  /** Lets a held run begin. It does nothing to any other. */
-  | { readonly type: 'start-live'; readonly request: number }
   /** Stops the processes of the run, and deletes their data. */
   | { readonly type: 'end-live'; readonly request: number }
 
@@ -82,8 +76,6 @@ export type LiveMessage =
   | { readonly type: 'links'; readonly keys: Readonly<Partial<Record<LinkRight, string>>> }
   /** The past has been sent, after the page attached or skipped ahead. What follows is news. */
   | { readonly type: 'caught-up' }
-  /** Whether the run still waits for its host. Only a run that started held sends it. */
-  | { readonly type: 'hold'; readonly isHeld: boolean }
   /** The run's time in microseconds. A stepped clock may stand, so a page does not run ahead of it. */
   | { readonly type: 'clock'; readonly at: number; readonly isStepped: boolean }
   /** How many pages are attached. */

@@ -40,7 +40,7 @@ export type { OperationCard, Rows, RunVocabulary, ShownSummary, SummaryChange }
  * data that it asked for, or else `done` or `refused`. Over a WebSocket each message is one MessagePack frame.
  * Over a message port it is a structured clone.
  */
-export const protocolVersion = 10
+export const protocolVersion = 11
 
 /** A language of the page. */
 export type Language = 'en' | 'zh'
@@ -145,6 +145,8 @@ export type FromSession =
       readonly editing?: Editing
       /** Why this scenario cannot run live, although its lab can. */
       readonly notLive?: string
+      /** The latest time to which `extend` can take the load; absent if it cannot be extended. */
+      readonly extensionLimitMs?: Milliseconds
       readonly fromRow: number
     }
   /** A traced run, complete. A `judged` follows. It has no rows, and nothing can be done to it. */

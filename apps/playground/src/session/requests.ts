@@ -148,7 +148,6 @@ const schema = v.variant('type', [
     type: v.literal('go-live'),
     request,
     secret: v.exactOptional(key),
-    held: v.exactOptional(v.boolean()),
     lab: id,
     nodes: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(liveLimits.nodes)),
     settings: v.exactOptional(v.looseObject({})),
@@ -160,7 +159,6 @@ const schema = v.variant('type', [
     secret: v.exactOptional(key),
     scenario: v.looseObject({}),
     experiment: v.exactOptional(name),
-    held: v.exactOptional(v.boolean()),
   }),
   v.strictObject({
     type: v.literal('attach'),
@@ -177,7 +175,7 @@ const schema = v.variant('type', [
     right: v.picklist(['watch', 'act']),
     do: v.picklist(['issue', 'withdraw']),
   }),
-  v.strictObject({ type: v.picklist(['start-live', 'end-live', 'conclude']), request }),
+  v.strictObject({ type: v.picklist(['end-live', 'conclude']), request }),
   v.strictObject({
     type: v.literal('save-history'),
     request,
@@ -212,6 +210,7 @@ const schema = v.variant('type', [
     request,
     change: v.strictObject({ do: v.picklist(['add', 'remove']), node: id }),
   }),
+  v.strictObject({ type: v.literal('extend'), request, untilMs: at }),
   v.strictObject({ type: v.literal('undo'), request }),
   v.strictObject({ type: v.literal('redo'), request }),
   v.strictObject({ type: v.literal('look'), request, step: index }),

@@ -98,7 +98,6 @@ export class Session {
       case 'attach':
       case 'rename':
       case 'link':
-      case 'start-live':
       case 'end-live':
       case 'conclude':
       case 'save-history':
@@ -135,6 +134,7 @@ export class Session {
         this.#options.send({ type: 'done', request: request.request, text: 'Stopped.' })
         return
       case 'edit':
+      case 'extend':
       case 'form':
       case 'figures':
       case 'fault':

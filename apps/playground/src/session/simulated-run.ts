@@ -10,7 +10,7 @@ import {
   type Turn,
   writeOut,
 } from '@lockstep/sim'
-import { checkEdit, namesIn, withOperation } from '@lockstep/sim/internal'
+import { checkEdit, namesIn, withLoadUntil, withOperation } from '@lockstep/sim/internal'
 import { edited, givesFaults, refuseEdit } from './edits.ts'
 import type { Edit, Editing } from './experiment-protocol.ts'
 import { figuresCard, formCard } from './experiment-cards.ts'
@@ -38,13 +38,15 @@ export class SimulatedRun implements Run {
   readonly #edits: CommandHistory<Scenario, Scenario>
   #simulation: Simulation
   #inspector: Inspector
+  /** The time to which the load was extended. Undoing an edit keeps that, because the user has watched that far. */
+  #extendedMs: Milliseconds = 0
 
   /** Throws a `ScenarioError` for a scenario that cannot run. */
   constructor({ lab, scenario, request, send, turn, isNew }: SimulatedRunOptions) {
     this.#lab = lab
     this.#send = send
     this.#turn = turn
-    const editing = isNew === true ? () => this.#editing(scenario, []) : undefined
+    const editing = isNew === true ? () => this.#editing(scenario, [], false) : undefined
     this.#simulation = new Simulation({
       lab,
       scenario,
@@ -67,6 +69,9 @@ export class SimulatedRun implements Run {
     switch (request.type) {
       case 'edit':
         return this.#edit(request, this.#checked(request.edit))
+      case 'extend':
+        this.#extendedMs = request.untilMs
+        return this.#replaceBy(this.#simulate(this.#extended(this.#scenario), request, []))
       case 'fault': {
         this.#checkParticipants(request.fault)
         const fault = { ...request.fault, at: justAfter(request.at), lasts: true }
@@ -124,30 +129,40 @@ export class SimulatedRun implements Run {
     }
   }
 
-  #edit({ request }: RunRequest, { scenario, adjustments }: Adjusted): Promise<void> {
+  #edit(request: RunRequest, { scenario, adjustments }: Adjusted): Promise<void> {
     const next = this.#simulate(scenario, request, adjustments)
     this.#edits.execute(next.scenario)
+    if (scenario.healMs < this.#extendedMs) this.#extendedMs = 0
     return this.#replaceBy(next)
   }
 
   /** Undoes the last edit, or repeats the last one that was undone. */
-  #step({ type, request }: RunRequest & { readonly type: 'undo' | 'redo' }): Promise<void> {
+  #step(request: RunRequest & { readonly type: 'undo' | 'redo' }): Promise<void> {
+    const { type } = request
     const edits = this.#edits
     const isPossible = type === 'undo' ? edits.canUndo : edits.canRedo
     if (!isPossible) throw refusal(`nothing-to-${type}`, `There is nothing to ${type}.`)
     edits[type]()
-    return this.#replaceBy(this.#simulate(edits.state, request, []))
+    return this.#replaceBy(this.#simulate(this.#extended(edits.state), request, []))
   }
 
-  #simulate(scenario: Scenario, request: number, adjustments: readonly Adjustment[]): Simulation {
+  #extended(scenario: Scenario): Scenario {
+    return withLoadUntil(this.#lab, scenario, this.#extendedMs)
+  }
+
+  #simulate(
+    scenario: Scenario,
+    { type, request }: RunRequest,
+    adjustments: readonly Adjustment[],
+  ): Simulation {
     const [lab, send, turn, before] = [this.#lab, this.#send, this.#turn, this.#simulation.sentRows]
-    const editing = (): Editing => this.#editing(scenario, adjustments)
+    const editing = (): Editing => this.#editing(scenario, adjustments, type === 'extend')
     return new Simulation({ lab, scenario, request, send, turn, before, editing })
   }
 
-  #editing(scenario: Scenario, adjustments: readonly Adjustment[]): Editing {
+  #editing(scenario: Scenario, adjustments: readonly Adjustment[], isExtension: boolean): Editing {
     const { canUndo, canRedo } = this.#edits
-    return { form: formCard(this.#lab, scenario), canUndo, canRedo, adjustments }
+    return { form: formCard(this.#lab, scenario), canUndo, canRedo, adjustments, isExtension }
   }
 
   #replaceBy(next: Simulation): Promise<void> {

@@ -15,6 +15,7 @@ import {
 import {
   absentNames,
   describeStep,
+  extensionLimitMs,
   FaultEvents,
   historyCards,
   isSameRow,
@@ -92,7 +93,7 @@ export class Simulation {
     this.#warning = warningOf(lab, scenario)
     this.#nodes = this.#execution.states().map(({ id }) => id)
     this.#faultEvents = new FaultEvents(this.#options.lab, this.#execution.scenario, this.#nodes)
-    this.#setup = setupOf(this.#execution.scenario)
+    this.#setup = setupOf(lab, this.#execution.scenario)
     this.#before = options.before?.setup === this.#setup ? options.before : undefined
   }
 
@@ -185,6 +186,7 @@ export class Simulation {
     const resolved = this.#execution.scenario
     const nodes = this.#nodes
     const notLive = lab.live?.refuses?.(resolved.config)
+    const limitMs = extensionLimitMs(lab, scenario)
     const added = resolved.faults.flatMap((fault) => (fault.do === 'add' ? [fault.node] : []))
     const next = membershipOf(lab, resolved.config)?.next([...nodes, ...added])
     send({
@@ -202,6 +204,7 @@ export class Simulation {
       ...(editing && { editing: editing() }),
       ...(this.#warning && { warning: this.#warning }),
       ...(notLive !== undefined && { notLive }),
+      ...(limitMs !== undefined && { extensionLimitMs: limitMs }),
       fromRow,
     })
   }
@@ -244,8 +247,10 @@ export function tooLong(): Error {
   )
 }
 
-function setupOf({ faults: _f, hand: _h, finalReadsMs: _r, ...setup }: ResolvedScenario): string {
-  return JSON.stringify(setup)
+/** A lab without a load of its own draws all operations at once, so they depend on the heal. */
+function setupOf(lab: Lab, scenario: ResolvedScenario): string {
+  const { faults: _f, hand: _h, finalReadsMs: _r, healMs, ...setup } = scenario
+  return JSON.stringify(lab.form?.load === undefined ? { ...setup, healMs } : setup)
 }
 
 /** Warns of a name that the scenario lacks. Throws a `ScenarioError` as `absentNames` does. */

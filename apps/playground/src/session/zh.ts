@@ -80,7 +80,6 @@ export const sessionZh: Sentences = {
   'ended.owner': '主持人已结束这次真实运行。',
   'ended.server': '服务器已停止，这次真实运行随之结束。',
   'ended.unknown': '这次真实运行已经结束，或者它的地址不完整。',
-  held: '主持人还没有开始这次运行。',
   concluding: '正在得出最终结论，请在结论出来之后再试。',
   concluded: '已得出最终结论。',
   'overtaken.history': '另一个页面也开始保存历史了，请重试。',

@@ -159,9 +159,6 @@ export const en = {
     client: (id: string, state: string) =>
       state === 'up' ? `${id}, client` : `${id}, client, ${state}`,
     starting: 'not started',
-    startingProcesses: 'Starting one process for each node',
-    processStarts: 'starts…',
-    processRuns: 'runs',
     state: { up: 'up', down: 'down', paused: 'paused' },
     slow: (us: number) => `+${upTo1.format(us / 1000)} ms`,
     lossy: (share: number) => `${upTo1.format(share * 100)} % lost`,
@@ -248,8 +245,6 @@ export const en = {
     label: 'Playing',
     play: 'Play',
     pause: 'Pause',
-    follow: 'Follow the newest events',
-    following: 'Following',
     back: 'Step back one event',
     forward: 'Step forward one event',
     markBack: 'Previous mark',
@@ -331,20 +326,16 @@ export const en = {
   },
 
   console: {
-    title: 'Client',
+    title: 'Your client',
     input: 'Operation',
-    run: 'Run',
-    runAt: (at: number) => `runs at ${ms(at)}`,
-    runNow: 'runs now',
-    examples: 'Try',
     empty: 'Be a client: type an operation and press Enter.',
     pending: 'open',
     ok: (us: number) => `ok after ${aboutMs(us)}`,
     fail: (us: number) => `failed after ${aboutMs(us)}`,
     info: 'nobody knows whether it happened',
     away: {
-      down: 'Your client “you” is down. Restart it first: tap or right-click it on the stage.',
-      paused: 'Your client “you” is paused. Resume it first: tap or right-click it on the stage.',
+      down: 'Your client “you” is down. Remove that fault under Set up first.',
+      paused: 'Your client “you” is paused. Remove that fault under Set up first.',
     },
   },
 
@@ -392,13 +383,13 @@ export const en = {
     title: 'How to use this page',
     first: 'What to do first',
     firstOn: {
-      lab: 'Change a setting or add a fault, and the run repeats at once. Tap or right-click a node or a link to break it at the current moment. Click the verdict to see what was checked.',
+      lab: 'Click a node to kill, pause or isolate it, or draw a line between nodes. The sentence above them says what happened. Set up has exact times and settings, and Analyse has the figures.',
       challenge:
         'Change the code, and press Try. If a run fails, step through it to the call that went wrong.',
       run: 'Choose an operation of the evidence, and step back from it to see how it came about.',
       home: 'Press “Start learning”. The course needs no preparation, and a lesson takes a few minutes.',
       lesson:
-        'Read the step of the guide, and press Next. The page plays the run to the next moment that matters. Then tap or right-click a node to crash it, and see what the others do.',
+        'Read the step of the guide, and press Next. The page plays the run to the next moment that matters. Then click a node to kill it, and see what the others do.',
     },
     calls:
       'The picture, the marked line and the output come from one run of the Java listing. Blue marks what has changed since the last step.',

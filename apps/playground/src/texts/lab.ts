@@ -9,8 +9,31 @@ export const labTexts = {
   noCpu: 'Simulated time includes the network and the disks, but no CPU.',
   system: 'System',
   originals: 'Real systems',
-  setup: 'Setup',
-  results: 'Results',
+  setup: 'Set up',
+  analyse: 'Analyse',
+  limit: 'This run has reached its limit. Play repeats it, and Lab in the header starts a new one.',
+  past: {
+    notices: {
+      simulated: 'This is the past.',
+      live: 'This is the past. The cluster runs on.',
+      catchingUp: 'Catching up. This picture is not the present yet.',
+    },
+    toPresent: 'Back to now',
+  },
+  track: {
+    scale: (most: string) => `answers a second, up to ${most}`,
+    bands: {
+      down: (name: string) => `${name} down`,
+      paused: (name: string) => `${name} paused`,
+      isolated: (name: string) => `${name} isolated`,
+      slowDisk: (name: string) => `${name}: slow disk`,
+      clock: (name: string) => `${name}: wrong clock`,
+      slow: (name: string) => `${name} slow`,
+      lossy: (link: string) => `${link} lossy`,
+      cut: (link: string) => `${link} cut`,
+      held: (link: string) => `${link} held`,
+    },
+  },
   toLesson: 'Back to the lesson',
   reset: 'Undo all changes',
   why: 'Show what was checked',
@@ -19,18 +42,18 @@ export const labTexts = {
     time: 'Over time',
     figures: 'Figures',
     events: 'Events',
-    client: 'Client',
+    pictures: 'Pictures',
     compare: 'Compare',
     vary: 'Vary',
     designs: 'All designs',
   },
   worlds: {
     title: 'Runs',
-    simulated: 'simulated',
-    live: 'live',
+    simulated: 'Simulated',
+    live: 'Live',
     hints: {
       simulated: 'Run in virtual time. The processes of a live run end, unless it is shared.',
-      live: 'Run the same code as OS processes on this machine. The scenario waits until you press Start.',
+      live: 'Run the same code as OS processes on this machine.',
     },
   },
   folded: {
@@ -54,13 +77,14 @@ export const labTexts = {
   } satisfies Record<Exclude<Section, 'run'>, string>,
   ownDesign: 'Your own design',
   unset: 'not set',
-  seconds: (s: number) => `${s} s`,
+  seconds: (s: number | string) => `${s} s`,
   second: 's',
   list: (items: readonly string[]) => items.join(', '),
   range: (label: string, min: number, max: number | undefined, isInteger: boolean) =>
     `${label}: give ${isInteger ? 'a whole number' : 'a number'} ${max === undefined ? `of at least ${count.format(min)}` : `from ${count.format(min)} to ${count.format(max)}`}.`,
 
   preset: {
+    like: (system: string) => `like ${system}`,
     unmodelled: 'What is not modelled',
   },
 
@@ -87,7 +111,7 @@ export const labTexts = {
   faults: {
     add: 'Add a fault',
     endAll: 'End all faults',
-    none: 'Nothing fails. Add a fault here, or tap or right-click a node in the picture.',
+    none: 'Nothing fails. Add a fault here, or click a node in the picture.',
     kinds: {
       crash: 'Kill the process',
       'power-off': 'Lose the machine',
@@ -169,7 +193,6 @@ export const labTexts = {
     all: 'all operations',
     operations: 'operations',
     verdict: 'Verdict',
-    why: 'Why?',
     save: 'Save as CSV',
     type: 'Message',
     sent: 'Sent',

@@ -56,7 +56,7 @@ export const reader = {
     strip: 'Each cell is a whole run. Red: a check fails.',
     redAt: (values: readonly string[]) =>
       values.length === 0 ? 'No value makes a check fail' : `A check fails at ${values.join(', ')}`,
-    faultHow: 'Tap or right-click a node in the picture.',
+    faultHow: 'Click a node in the picture.',
     reset: 'Restore the original run',
     notes: 'Further notes',
     challenges: 'Write it yourself',

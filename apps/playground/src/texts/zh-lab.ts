@@ -9,7 +9,30 @@ export const labTexts: LabTexts = {
   system: '系统',
   originals: '真实系统',
   setup: '配置',
-  results: '结果',
+  analyse: '分析',
+  limit: '这次运行已达到长度上限。点击“播放”可以重看，点击页首的“实验室”可以新建一次运行。',
+  past: {
+    notices: {
+      simulated: '这是过去的画面。',
+      live: '这是过去的画面，集群仍在运行。',
+      catchingUp: '正在追赶进度，画面还不是最新状态。',
+    },
+    toPresent: '回到当前',
+  },
+  track: {
+    scale: (most) => `每秒响应数，最高 ${most}`,
+    bands: {
+      down: (name) => `${name} 宕机`,
+      paused: (name) => `${name} 暂停`,
+      isolated: (name) => `${name} 被隔离`,
+      slowDisk: (name) => `${name} 磁盘变慢`,
+      clock: (name) => `${name} 时钟不准`,
+      slow: (name) => `${name} 变慢`,
+      lossy: (link) => `${link} 丢包`,
+      cut: (link) => `${link} 断开`,
+      held: (link) => `${link} 消息被扣留`,
+    },
+  },
   toLesson: '回到课程',
   reset: '撤销所有修改',
   why: '查看检查了哪些内容',
@@ -18,7 +41,7 @@ export const labTexts: LabTexts = {
     time: '趋势',
     figures: '指标',
     events: '事件',
-    client: '客户端',
+    pictures: '图示',
     compare: '对比',
     vary: '参数扫描',
     designs: '全部方案',
@@ -29,7 +52,7 @@ export const labTexts: LabTexts = {
     live: '真实进程',
     hints: {
       simulated: '在虚拟时间中运行。如果真实运行没有分享给别人，它的进程会随之结束。',
-      live: '在本机把同一份代码作为操作系统进程启动。点击“开始”之后，场景才会运行。',
+      live: '在本机把同一份代码作为操作系统进程启动。',
     },
   },
   folded: {
@@ -60,6 +83,7 @@ export const labTexts: LabTexts = {
     `${label}：请输入${max === undefined ? `不小于 ${count.format(min)} ` : ` ${count.format(min)} 到 ${count.format(max)} 之间`}的${isInteger ? '整数' : '数字'}。`,
 
   preset: {
+    like: (system) => `仿照 ${system}`,
     unmodelled: '哪些没有模拟',
   },
 
@@ -86,7 +110,7 @@ export const labTexts: LabTexts = {
   faults: {
     add: '添加故障',
     endAll: '结束所有故障',
-    none: '目前没有故障。可以在这里添加，也可以轻触或右键点击图中的节点。',
+    none: '目前没有故障。可以在这里添加，也可以点击图中的节点。',
     kinds: {
       crash: '杀死进程',
       'power-off': '机器断电',
@@ -166,7 +190,6 @@ export const labTexts: LabTexts = {
     all: '所有操作',
     operations: '操作数',
     verdict: '结论',
-    why: '为什么？',
     save: '保存为 CSV',
     type: '消息',
     sent: '发送数',

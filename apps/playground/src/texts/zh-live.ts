@@ -16,14 +16,7 @@ export const liveZh: typeof live = {
   lingers: (ms) => `最后一位观众离开 ${minutes(ms)}后，运行自动结束。`,
   moment: (us) => `${(us / 1e6).toFixed(1)} 秒`,
   since: (at) => `本页面保留了从 ${at}起的事件。`,
-  catchingUp: '正在追赶进度，画面还不是最新状态。',
-  held: {
-    label: '尚未开始',
-    booting: '进程正在启动。',
-    owner: '进程已就绪，点击“开始”即可运行场景。',
-    visitor: '正在等待主持人开始运行。',
-    start: '开始',
-  },
+  starting: (names) => `正在启动操作系统进程，等待 ${names.join('、')}……`,
   source: {
     title: '运行的内容',
     change: '如需修改，请切换到“模拟”。',

@@ -54,7 +54,7 @@ export const readerZh: typeof reader = {
     strip: '每一格都是一次完整的运行，红色表示检查未通过。',
     redAt: (values) =>
       values.length === 0 ? '所有取值都能通过检查' : `检查未通过的取值：${values.join('、')}`,
-    faultHow: '在图中轻触或右键点击节点，即可注入故障。',
+    faultHow: '在图中点击节点，即可注入故障。',
     reset: '恢复原来的运行',
     notes: '补充说明',
     challenges: '自己动手写',

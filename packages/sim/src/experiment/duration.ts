@@ -4,7 +4,7 @@ import type { Lab } from '../lab/lab.ts'
 import { isSilent, kindOfFault } from '../lab/incident.ts'
 import { presetOf } from '../lab/preset.ts'
 import { operationsMax, operationsPerMs } from '../load.ts'
-import type { Scenario } from '../scenario.ts'
+import type { Load, Scenario } from '../scenario.ts'
 import { hourMs } from '../scenario-parse.ts'
 import { configOf, isProfile } from '../write-out.ts'
 
@@ -28,16 +28,42 @@ const operationsMin = 2
  * operations stay as they were.
  */
 export function withEnoughTime(lab: Lab, before: Scenario, after: Scenario): Scenario {
-  const { load, healMs, finalReadsMs } = after
+  const { load, healMs } = after
   const neededMs = neededMsOf(lab, after)
   if (load === undefined || neededMs <= healMs || neededMs <= neededMsOf(lab, before)) return after
-  const limitMs = Math.min(hourMs / 2, load.fromMs + operationsMax / operationsPerMs(load))
-  const untilMs = Math.max(
-    healMs,
-    Math.min(1_000 * Math.ceil(neededMs / 1_000), Math.floor(limitMs)),
-  )
-  const lastReadsMs = Math.max(untilMs + after.quietMs, ...(finalReadsMs ?? []))
-  return { ...after, healMs: untilMs, ...(finalReadsMs && { finalReadsMs: [lastReadsMs] }) }
+  return withHealAt(after, Math.min(1_000 * Math.ceil(neededMs / 1_000), loadLimitMs(load)))
+}
+
+/**
+ * The latest time to which a scenario's load can be extended. It is `undefined` if a later heal would change more than
+ * the load's length: if it would prolong a fault, or if the lab draws its operations all at once.
+ */
+export function extensionLimitMs(lab: Lab, { load, faults }: Scenario): Milliseconds | undefined {
+  if (load === undefined || lab.form?.load === undefined || dependsOnHeal(faults)) return undefined
+  return loadLimitMs(load)
+}
+
+/** The scenario with its load extended until a time, as far as `extensionLimitMs` allows. */
+export function withLoadUntil(lab: Lab, scenario: Scenario, untilMs: Milliseconds): Scenario {
+  const healMs = Math.min(untilMs, extensionLimitMs(lab, scenario) ?? 0)
+  return healMs > scenario.healMs ? withHealAt(scenario, healMs) : scenario
+}
+
+/** The heal never moves to an earlier time, and the final reads follow it. */
+function withHealAt(scenario: Scenario, atMs: Milliseconds): Scenario {
+  const { quietMs, finalReadsMs } = scenario
+  const healMs = Math.max(scenario.healMs, atMs)
+  const lastReadsMs = Math.max(healMs + quietMs, ...(finalReadsMs ?? []))
+  return { ...scenario, healMs, ...(finalReadsMs && { finalReadsMs: [lastReadsMs] }) }
+}
+
+function loadLimitMs(load: Load): Milliseconds {
+  return Math.floor(Math.min(hourMs / 2, load.fromMs + operationsMax / operationsPerMs(load)))
+}
+
+/** Drawn faults go on until the heal, and a fault without an end of its own ends there. */
+function dependsOnHeal(faults: Scenario['faults']): boolean {
+  return isProfile(faults) || faults.some((one) => one.lasts !== true && one.for === undefined)
 }
 
 /** The edited scenario, with a longer timeout if the edit makes an operation outlast that of its clients. */
@@ -60,8 +86,7 @@ function neededMsOf(lab: Lab, scenario: Scenario): Milliseconds {
   const { faults, like, healMs } = scenario
   const recoveryMs = lab.form?.recoveryMs?.(configOf(lab, scenario))
   const isOld = like === undefined && lab.form?.presets !== undefined
-  if (recoveryMs === undefined || isOld || isProfile(faults)) return 0
-  if (faults.some((fault) => fault.lasts !== true && fault.for === undefined)) return 0
+  if (recoveryMs === undefined || isOld || isProfile(faults) || dependsOnHeal(faults)) return 0
   const { msMax, operationsMax: plannedMax } = awaitedFault
   const awaitedMs = Math.max(msMax, scenario.load ? plannedMax / operationsPerMs(scenario.load) : 0)
   const { timeoutMs = 0 } = presetOf(lab, scenario) ?? {}

@@ -5,9 +5,9 @@ export type ScreenName = 'home' | 'lesson' | 'lab' | 'challenge' | 'run'
 
 const explicitScreens: readonly ScreenName[] = ['lab', 'challenge', 'run']
 
-const tools = ['time', 'figures', 'events', 'client', 'compare', 'vary', 'designs'] as const
+const tools = ['time', 'figures', 'events', 'pictures', 'compare', 'vary', 'designs'] as const
 
-/** An instrument in the Lab's drawer. */
+/** An instrument under Analyse. */
 export type Tool = (typeof tools)[number]
 
 /** The value of `versus` that stands for the runs that the open lesson is compared with. */
@@ -49,7 +49,7 @@ export interface Address {
   readonly lab: string | undefined
   /** Whether the Lab opens the first lesson, and not a new experiment, if the address names no run. */
   readonly wantsLesson: boolean
-  /** The open instrument of the Lab. `undefined` leaves the choice to the run. */
+  /** The open instrument of the Lab. Without one, Analyse is closed. */
   readonly tool: Tool | undefined
   /** The encoded scenario that the run is compared with, or `versusLesson`. */
   readonly versus: string | undefined

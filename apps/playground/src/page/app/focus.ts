@@ -29,13 +29,12 @@ export function openInspector(view: View): void {
 
 export function openTool(view: View, tool: Tool): void {
   view.setTool(tool)
-  // In a narrow window the client is always in view, below what it acts on.
-  openResults(view, tool === 'client' && !view.isWide() ? focusIds.stage : focusIds.drawer)
+  openResults(view, focusIds.drawer)
 }
 
-/** Opens the client console, and moves the focus there. */
+/** Moves the focus to the user's client. */
 export function openConsole(view: View): void {
-  openTool(view, 'client')
+  openStage(view)
   focus(focusIds.console)
 }
 

@@ -1,4 +1,4 @@
-import { type Accessor, createEffect, on, onCleanup } from 'solid-js'
+import { type Accessor, createEffect, createMemo, on, onCleanup } from 'solid-js'
 import { texts } from '../texts.ts'
 import { type Address, homeAddress, playsRecordings, readAddress, writeAddress } from './address.ts'
 import type { App } from './context.ts'
@@ -58,14 +58,25 @@ export function syncAddress(app: App, isOpening: Accessor<boolean>): (target: Ad
   /** `undefined` until the page has caught up with the URL, whose entry is then corrected in place. */
   let shown: string | undefined
   let debounceTimer: ReturnType<typeof setTimeout> | undefined
+  // The address of a Lab that is playing has no moment, so it holds still, and a reload plays the run again.
+  const barAddress = createMemo(
+    (): Address => {
+      const address = currentAddress(app)
+      const isPlaying = address.screen === 'lab' && model.player.playing()
+      return isPlaying ? { ...address, atMs: undefined } : address
+    },
+    homeAddress,
+    { equals: (a, b) => JSON.stringify(a) === JSON.stringify(b) },
+  )
   const write = (): void => {
     if (isOpening() || model.isSwitching()) return
-    const address = currentAddress(app)
+    const address = barAddress()
     // An address that could not be opened stays, so that a reload tries it again.
     const needsRun = address.screen !== 'home' && !playsRecordings(address.screen)
     if (needsRun && (model.run() ?? model.traced() ?? address.live) === undefined) return
     const url = writeAddress(new URL(location.href), address)
-    if (model.player.playing() && historyKeyOf(address) === shown) return
+    const isMoving = model.player.playing() && address.screen !== 'lab'
+    if (isMoving && historyKeyOf(address) === shown) return
     const isNew = shown !== undefined && historyKeyOf(address) !== shown
     shown = historyKeyOf(address)
     if (url.href === location.href) return
@@ -74,8 +85,7 @@ export function syncAddress(app: App, isOpening: Accessor<boolean>): (target: Ad
   }
   createEffect(
     on(
-      () =>
-        [currentAddress(app), model.player.playing(), model.isSwitching(), isOpening()] as const,
+      () => [barAddress(), model.player.playing(), model.isSwitching(), isOpening()] as const,
       ([address]) => {
         clearTimeout(debounceTimer)
         // Push a new location before it is painted, or Back would skip the previous one.

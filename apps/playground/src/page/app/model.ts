@@ -190,14 +190,16 @@ export class Model {
     return changed
   }
 
-  /** Opens a lab's new experiment, or with `like` the same experiment as that one. */
-  openNew(lab: string, like?: Scenario): Promise<boolean> {
+  /** Opens a lab's new experiment and plays it, or with `like` the same experiment as that one. */
+  async openNew(lab: string, like?: Scenario): Promise<boolean> {
     this.player.pause()
     this.select(undefined)
     const { openingMs = usualOpeningMs } =
       this.catalogue()?.labs.find(({ name }) => name === lab) ?? {}
     const at = like === undefined ? 1000 * openingMs : this.player.moment.at
-    return this.#openAs(undefined, { type: 'new', lab, ...(like && { like }) }, at)
+    const isOpen = await this.#openAs(undefined, { type: 'new', lab, ...(like && { like }) }, at)
+    if (isOpen && like === undefined) this.player.play()
+    return isOpen
   }
 
   /** Changes the scenario in a way that can be undone, and moves the cursor to `at`. Rejects with `RefusedError`. */
@@ -219,19 +221,18 @@ export class Model {
     return this.#openAs(card, { type: 'trace', experiment: card.id }, undefined)
   }
 
-  /** Injects faults at the cursor, and moves the cursor just past them. */
+  /** Injects faults now, and plays on. */
   async fault(...faults: readonly Fault[]): Promise<void> {
-    for (const fault of faults) {
-      const at = Math.round(this.player.moment.at)
-      if (!(await this.#attempt({ type: 'fault', at, fault }, at + 1))) return
+    try {
+      await this.#act(faults.map((fault) => (at) => ({ type: 'fault', at, fault })))
+    } catch (error) {
+      this.#report(error)
     }
   }
 
-  /** Runs an operation of the user's client. Rejects with `RefusedError`. */
-  async operate(line: string): Promise<void> {
-    const at = Math.round(this.player.moment.at)
-    this.recording.seekTarget = at + 1
-    await this.request({ type: 'operate', at, line })
+  /** Runs an operation of the user's client now, and plays on. Rejects with `RefusedError`. */
+  operate(line: string): Promise<void> {
+    return this.#act([(at) => ({ type: 'operate', at, line })])
   }
 
   /** Adds or removes a node: at the cursor of a simulation, or now in a live cluster, one change at a time. */
@@ -240,6 +241,7 @@ export class Model {
     const before = this.changing()
     if (before !== undefined) return this.notices.show(texts.members.wait(before))
     this.#setChanging(change)
+    this.#follow()
     try {
       const response = await this.request({ type: 'members', change })
       if (response.type === 'done') this.notices.show(response)
@@ -409,6 +411,31 @@ export class Model {
     })
   }
 
+  /** A simulation is edited at the cursor. A live run acts in the present, so the view returns there. */
+  async #act(requests: readonly ((at: number) => Request)[]): Promise<void> {
+    const { player, recording } = this
+    const waiting = this.live.session() === undefined ? 1 : 0
+    this.#follow()
+    recording.actionsInFlight += waiting
+    try {
+      for (const requestAt of requests) {
+        const at = Math.round(player.moment.at)
+        recording.seekTarget = at + 1
+        await this.request(requestAt(at))
+      }
+    } finally {
+      recording.actionsInFlight -= waiting
+    }
+    // A lesson stays at its step.
+    if (!player.playing() && player.storyline === undefined && waiting > 0) player.play()
+  }
+
+  #follow(): void {
+    const session = this.live.session()
+    if (session !== undefined && session.file === undefined && !this.live.problem())
+      this.player.follow()
+  }
+
   /** Sends a user's request, and shows a notice if it fails. */
   async #attempt(request: Request, seekTarget: number | undefined): Promise<boolean> {
     this.recording.seekTarget = seekTarget
@@ -416,10 +443,14 @@ export class Model {
       await this.request(request)
       return true
     } catch (error) {
-      if (!(error instanceof RefusedError && error.code === 'overtaken'))
-        this.notices.show(localizedError(error), 'error')
+      this.#report(error)
       return false
     }
+  }
+
+  #report(error: unknown): void {
+    if (!(error instanceof RefusedError && error.code === 'overtaken'))
+      this.notices.show(localizedError(error), 'error')
   }
 }
 

@@ -4,7 +4,7 @@ import type { OwnGuide, Scenario } from '@lockstep/sim'
 import { leadingLesson } from '../../session/pasted-link.ts'
 import type { ExperimentCard } from '../../session/protocol.ts'
 import { translate, texts } from '../texts.ts'
-import { type Address, playsRecordings } from './address.ts'
+import { type Address, playsRecordings, type Tool } from './address.ts'
 import { canonical } from './canonical.ts'
 import { labOf } from './lab.ts'
 import type { App } from './context.ts'
@@ -19,7 +19,7 @@ export async function openAddress(app: App, address: Address): Promise<void> {
   view.setHome(address)
   view.setChallenge(address)
   view.setStudy({ versus: address.versus, vary: address.vary })
-  view.setTool(address.tool)
+  view.setTool(address.tool ?? toolOfStudy(address))
   view.setScreen(screen)
   if (screen === 'home' || playsRecordings(screen)) {
     model.player.pause()
@@ -44,6 +44,17 @@ export async function openAddress(app: App, address: Address): Promise<void> {
   guide.arrive(step, at === undefined)
   // A stored run is complete at once, so the guide has gone to its step already.
   if (at !== undefined && model.recording.stored !== undefined) model.player.restore(at)
+  if (view.screen() === 'lab' && link !== undefined && at === undefined) playLoad(model)
+}
+
+function toolOfStudy({ vary, versus }: Address): Tool | undefined {
+  if (vary !== undefined) return 'vary'
+  return versus === undefined ? undefined : 'compare'
+}
+
+/** Plays a run that has a load. A lesson's few operations wait for the reader. */
+export function playLoad(model: Model): void {
+  if (model.run()?.header.scenario.load !== undefined) model.player.play()
 }
 
 /** The first lesson of the first lab. Released addresses expect the election, which no longer opens Raft's chapter. */

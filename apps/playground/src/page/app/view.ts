@@ -36,7 +36,7 @@ export interface View {
   readonly isWide: Accessor<boolean>
   readonly isSetupOpen: Accessor<boolean>
   readonly setSetupOpen: (open: boolean) => void
-  /** The instrument that the user has chosen. */
+  /** The open instrument. Without one, Analyse is closed. */
   readonly tool: Accessor<Tool | undefined>
   readonly setTool: (tool: Tool | undefined) => void
   readonly spaceTime: Accessor<boolean>
@@ -51,28 +51,12 @@ export interface View {
   readonly setQuery: (query: string) => void
 }
 
-/** A panel's open state: persisted on wide screens, and closed by default on narrow ones. */
-function createPanel(
-  key: string,
-  wide: Accessor<boolean>,
-): [Accessor<boolean>, (open: boolean) => void] {
-  const [stored, setStored] = createSetting(key, true)
-  const [drawerOpen, setDrawerOpen] = createSignal(false)
-  return [
-    () => (wide() ? stored() : drawerOpen()),
-    (open) => {
-      if (wide()) setStored(open)
-      else setDrawerOpen(open)
-    },
-  ]
-}
-
 export function createView(): View {
   const [theme, toggleTheme] = createTheme()
   const wideWindow = matchMedia('(min-width: 1000px)')
   const [isWide, setWide] = createSignal(wideWindow.matches)
   wideWindow.addEventListener('change', () => setWide(wideWindow.matches))
-  const [isSetupOpen, setSetupOpen] = createPanel('setup', isWide)
+  const [isSetupOpen, setSetupOpen] = createSignal(false)
   const [tool, setTool] = createSignal<Tool>()
   const [spaceTime, setSpaceTime] = createSetting('space-time', false)
   const [screen, setScreen] = createSignal<ScreenName>(readAddress(location).screen)
@@ -103,7 +87,7 @@ export function createView(): View {
     toggleTheme,
     isWide,
     isSetupOpen,
-    setSetupOpen,
+    setSetupOpen: (next) => setSetupOpen(next),
     tool,
     setTool: (next) => setTool(next),
     spaceTime,

@@ -1,6 +1,7 @@
 import type { LiveSource } from '../../session/live-protocol.ts'
 import { texts } from '../texts.ts'
 import type { App } from './context.ts'
+import { playLoad } from './scenarios.ts'
 
 /** Runs the same code as OS processes, and shows the run in the Lab. */
 export async function goLive({ model, view }: App, source: LiveSource): Promise<void> {
@@ -23,5 +24,6 @@ export async function returnToSimulation({ model }: App): Promise<void> {
   if (cards === undefined || model.live.session() !== session) return
   const { source, experiment } = session?.latest('attached') ?? {}
   const lesson = cards.find(({ id }) => id === experiment)
-  await (source === undefined ? model.openNew(lab) : model.open(source, lesson))
+  if (source === undefined) await model.openNew(lab)
+  else if (await model.open(source, lesson)) playLoad(model)
 }

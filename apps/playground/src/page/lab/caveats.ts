@@ -1,27 +1,30 @@
 import type { Figures, Scenario } from '@lockstep/sim'
-import { unjudgedIn } from '../app/unjudged.ts'
 import type { Model } from '../app/model.ts'
 import type { Editor } from './form/editor.ts'
-import { hasNoSuccess } from './form/figure-words.ts'
+import { figureSentence, hasNoSuccess } from './form/figure-words.ts'
 import { words } from './form/words.ts'
 
 /** From this one-way delay on, a few round trips exceed the shorter timeouts of the labs. */
 const farMs = 20
 
-/** What a reader must know beside the verdict: what was not judged, what had no effect, and what fails by itself. */
-export function caveatsOf(model: Model, editor: Editor): readonly string[] {
-  const unjudged = unjudgedIn(model)
+/** What a reader must know beside the verdict: what had no effect, and what fails by itself. */
+export function caveatsOf(editor: Editor): readonly string[] {
   const [card, scenario] = [editor.isCurrent() ? editor.figures() : undefined, editor.scenario()]
-  if (card === undefined || scenario === undefined) return unjudged
+  if (card === undefined || scenario === undefined) return []
   const skipped = card.faults.filter(({ hasEffect }) => !hasEffect).length
   const { allSkipped, someSkipped } = words.faults
   const delayMs = Number(editor.setting('net.delayMinMs')?.value)
   return [
-    ...unjudged,
     ...(skipped === 0 ? [] : [skipped === card.faults.length ? allSkipped : someSkipped(skipped)]),
     ...(hasNoSuccess(card.figures) ? [words.figures.noSuccess] : []),
     ...(failsByItself(card.figures, scenario, delayMs) ? [words.figures.timeouts] : []),
   ]
+}
+
+/** Whether the run was measured on the original, or is a model; empty if it has no load. */
+export function basisOf(model: Model, editor: Editor): string {
+  const basis = editor.scenario()?.load && editor.figures()?.figures.basis
+  return basis === undefined ? '' : figureSentence(model.run(), basis)
 }
 
 /** Whether a run without a fault fails much, which timeouts that are too short for its network often cause. */

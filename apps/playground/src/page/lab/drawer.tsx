@@ -1,6 +1,6 @@
-import { type Accessor, createMemo, For, type JSX, Match, on, Show, Switch } from 'solid-js'
+import { type Accessor, createMemo, For, type JSX, Match, Show, Switch } from 'solid-js'
 import type { Tool } from '../app/address.ts'
-import { type App, useApp } from '../app/context.ts'
+import { useApp } from '../app/context.ts'
 import { focusIds, openTool } from '../app/focus.ts'
 import { createSetting } from '../browser-storage/settings.ts'
 import { CompareTool } from './compare-tool.tsx'
@@ -16,34 +16,31 @@ import { createVariation, type Variation } from './vary/variation.ts'
 import { Vary } from './vary/vary.tsx'
 import type { Editor } from './form/editor.ts'
 import { words } from './form/words.ts'
-import { Console } from './client/console.tsx'
+import { codeOf, DesignCode } from './design/code.tsx'
+import { Pictures } from '../pictures/pictures.tsx'
 import { EventList } from './timeline/event-list.tsx'
 import { Splitter } from '../parts/splitter.tsx'
 import { Timeline } from './timeline/timeline.tsx'
 
 interface DrawerProps {
   editor: Editor
+  /** The scenario that a live run was started from. */
+  source: Editor
   comparison: Comparison
   /** Whether the main figures stand beside the picture already. */
   hasCard: boolean
 }
 
-/** The Lab's instruments, one at a time. */
+/** What Analyse opens: the instruments, one at a time. */
 export function Drawer(props: DrawerProps): JSX.Element {
-  const app = useApp()
-  const { model, view } = app
+  const { model, view } = useApp()
   const { editor, comparison } = props
   const variation = createVariation(model)
   const isLive = createMemo(() => model.run()?.header.world === 'live')
   const offered = createMemo((): readonly Tool[] =>
-    model.live.session()?.file ? ['events'] : toolsFor(editor, isLive()),
+    model.live.session()?.file ? ['events', 'pictures'] : toolsFor(editor, isLive()),
   )
-  // An edit must not take the user to another instrument, so only another run changes the default.
-  const kindOfRun = createMemo(() =>
-    [model.live.address()?.live, isLive(), editor.scenario()?.lab, model.experiment()?.id].join(),
-  )
-  const usual = createMemo(on(kindOfRun, () => defaultTool(app, editor)))
-  const tool = createMemo(() => offered().find((one) => one === view.tool()) ?? usual())
+  const tool = createMemo(() => offered().find((one) => one === view.tool()) ?? 'events')
   const [height, setHeight] = createHeight(tool, view.spaceTime)
   /** A lesson's runs are compared by their pictures, which get the room. */
   const isBrief = (): boolean =>
@@ -53,6 +50,7 @@ export function Drawer(props: DrawerProps): JSX.Element {
       id={focusIds.drawer}
       class="drawer"
       classList={{ brief: isBrief() }}
+      hidden={view.tool() === undefined}
       aria-label={words.instruments}
       style={{ '--drawer': `${height()}px` }}
     >
@@ -130,6 +128,10 @@ function Instrument(props: InstrumentProps): JSX.Element {
       tabindex={0}
     >
       <Switch>
+        <Match when={view.tool() === undefined}>{null}</Match>
+        <Match when={props.tool === 'pictures'}>
+          <OtherPictures editor={props.source.scenario() ? props.source : editor} />
+        </Match>
         <Match when={props.tool === 'events'}>
           <Timeline />
           <Show when={!view.spaceTime()} children={<EventList />} />
@@ -150,34 +152,35 @@ function Instrument(props: InstrumentProps): JSX.Element {
           <CompareTool editor={editor} comparison={comparison} onSwap={() => variation.swap()} />
         </Match>
       </Switch>
-      {/* These three keep what was typed, and go on running, behind another instrument. */}
-      <div hidden={props.tool !== 'client'}>
-        <Console />
-      </div>
+      {/* These two keep what was typed, and go on running, behind another instrument. */}
       <Show when={!isLive()}>
         <div hidden={props.tool !== 'vary'}>
           <Vary editor={editor} variation={variation} sides={comparison.pair()} />
         </div>
       </Show>
       <Show when={editor.form()?.design?.short.lab} keyed>
-        {(_lab) => <Designs editor={editor} isShown={props.tool === 'designs'} />}
+        {(_lab) => <Designs editor={editor} isShown={view.tool() === 'designs'} />}
       </Show>
     </div>
   )
 }
 
-function defaultTool({ model, view }: App, editor: Editor): Tool {
-  const live = model.live.session()
-  if (live !== undefined) return live.latest('attached')?.right === 'act' ? 'client' : 'events'
-  if (view.study().vary !== undefined) return 'vary'
-  if (view.study().versus !== undefined) return 'compare'
-  return model.experiment() === undefined && editor.scenario()?.load ? 'time' : 'events'
+/** The pictures that are not on the stage, and the code behind the run. */
+function OtherPictures(props: { editor: Editor }): JSX.Element {
+  const { model } = useApp()
+  const hasCode = createMemo(() => codeOf(props.editor).length > 0)
+  const Code = (): JSX.Element => <DesignCode editor={props.editor} />
+  return (
+    <Show when={model.run()}>
+      {(run) => <Pictures run={run()} besideStage code={hasCode() ? Code : undefined} />}
+    </Show>
+  )
 }
 
 function toolsFor(editor: Editor, isLive: boolean): readonly Tool[] {
   const design = editor.form()?.design
   return [
-    ...(['time', 'figures', 'events', 'client'] as const),
+    ...(['time', 'figures', 'events', 'pictures'] as const),
     ...(isLive ? [] : (['compare', 'vary'] as const)),
     ...(design?.compared.length && design.failures.length ? (['designs'] as const) : []),
   ]
@@ -194,16 +197,18 @@ function Designs(props: { editor: Editor; isShown: boolean }): JSX.Element {
   )
 }
 
-/** The table of designs and the chart of messages have a height of their own. */
+/** The table of designs, the pictures and the chart of messages have a height of their own. */
 function createHeight(
   tool: Accessor<Tool>,
   showsSpaceTime: Accessor<boolean>,
 ): ReturnType<typeof createSetting<number>> {
   const usual = createSetting('size.drawer', 292)
   const spaceTime = createSetting('size.space-time', 420)
+  const pictures = createSetting('size.pictures', 340)
   const designs = createSetting('size.designs', 640)
   const own = (): typeof usual => {
     if (tool() === 'designs') return designs
+    if (tool() === 'pictures') return pictures
     return tool() === 'events' && showsSpaceTime() ? spaceTime : usual
   }
   return [() => own()[0](), (size) => own()[1](size)]

@@ -1,85 +1,93 @@
-import { createEffect, For, type JSX, on, Show } from 'solid-js'
-import { originals } from '../../session/originals.ts'
-import { homeAddress, versusLesson } from '../app/address.ts'
+import { createEffect, type JSX, on, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { labOf } from '../app/lab.ts'
-import { isEdited, openExperiment, runTitle } from '../app/scenarios.ts'
-import { BreakIt } from './design/break-it.tsx'
+import { isEdited, openExperiment } from '../app/scenarios.ts'
+import { IconButton } from '../parts/icon-button.tsx'
+import { Redo2, Undo2 } from '../parts/icons.tsx'
+import type { Comparison } from './compare/comparison.ts'
+import { Answers } from './figures/explanation.tsx'
 import type { Editor } from './form/editor.ts'
 import { Form } from './form/form.tsx'
-import { noteOf, systemName, words } from './form/words.ts'
-import { StepQuestion } from '../learn/guide-text/step-question.tsx'
-import { LiveSection } from './live/section.tsx'
-import { LiveSwitch } from './form/live-switch.tsx'
-import { OutsideClients } from './live/outside-clients.tsx'
-import { WhatRuns } from './live/what-runs.tsx'
 import { Rules } from './form/rules.tsx'
 import { RunFacts } from './form/run-facts.tsx'
 import { Watches } from './form/watches.tsx'
-import { texts } from '../texts.ts'
+import { noteOf, words } from './form/words.ts'
+import { OutsideClients } from './live/outside-clients.tsx'
+import { LivePanel } from './live/panel.tsx'
+import { WhatRuns } from './live/what-runs.tsx'
 
-/** The Lab's left column: what runs, and all that the user can change about it. */
-export function Setup(props: { editor: Editor; source: Editor }): JSX.Element {
-  const { model, guide } = useApp()
-  const isOfLesson = (): boolean =>
-    model.experiment() !== undefined ||
-    guide.steps().length > 0 ||
-    model.live.session()?.latest('attached')?.experiment !== undefined
+/** What Set up opens: all that the user can change about the run. `children` is the handle that resizes it. */
+export function Setup(props: {
+  editor: Editor
+  source: Editor
+  comparison: Comparison
+  children: JSX.Element
+}): JSX.Element {
+  const { model, view } = useApp()
   let column!: HTMLElement
   createEffect(on(model.experiment, () => column.scrollTo(0, 0), { defer: true }))
   return (
-    <section
-      class="setup"
-      aria-label={words.setup}
-      ref={(element) => {
-        column = element
-      }}
-    >
-      <div class="setup-head" classList={{ 'of-lesson': isOfLesson() }}>
-        <h1 class="run-name" classList={{ 'sr-only': !isOfLesson() }}>
-          {runTitle(model) ?? texts.product}
-          <Show when={isEdited(model)}>
-            <span class="tag" title={texts.top.editedHint}>
-              {texts.top.edited}
-            </span>
-          </Show>
-        </h1>
-        <LessonLinks />
-        <SystemChoice isOfLesson={isOfLesson()} />
-        {/* The note of a lab with parts invites to change them, which a live run cannot. */}
-        <Show when={!isOfLesson() && !props.source.form()?.design && labOf(model)}>
-          {(lab) => <p class="meta">{noteOf(lab())}</p>}
+    <div class="setup-frame">
+      <section
+        class="setup"
+        aria-label={words.setup}
+        ref={(element) => {
+          column = element
+        }}
+      >
+        <Show when={model.live.session()} keyed fallback={<Head />}>
+          {(session) => (
+            <>
+              <WhatRuns source={props.source} />
+              <LivePanel session={session} />
+              <OutsideClients />
+            </>
+          )}
         </Show>
-        <LiveSwitch />
-      </div>
-      <WhatRuns source={props.source} />
-      <LiveSection />
-      <OutsideClients />
-      <Form editor={props.editor}>
-        <BreakIt editor={props.editor} />
-      </Form>
-      <Rules />
-      <Watches />
-      <RunFacts editor={props.editor} />
-    </section>
+        {/* In a narrow window the form covers the answer. */}
+        <Show when={!view.isWide() && view.isSetupOpen() && props.editor.scenario()?.load}>
+          <div class="setup-answer">
+            <Answers columns={props.comparison.columns()} />
+          </div>
+        </Show>
+        <Form editor={props.editor} />
+        <Show when={model.live.session() === undefined}>
+          <Rules />
+          <Watches />
+          <RunFacts editor={props.editor} />
+        </Show>
+      </section>
+      {props.children}
+    </div>
   )
 }
 
-/** The ways back to the lesson and to its run. A task of the current step stays in view, because it is solved here. */
-function LessonLinks(): JSX.Element {
-  const { model, view, guide } = useApp()
-  const toLesson = (): void => {
-    view.setScreen('lesson')
-    // Before and after its story, a lesson has no text that fits the picture.
-    model.player.storyline?.confine(model.player.moment.at)
+/** What the run is about, and the ways to take changes back. */
+function Head(): JSX.Element {
+  const { model, guide } = useApp()
+  const editing = () => model.run()?.header.editing
+  const note = (): string => {
+    const lab = labOf(model)
+    return guide.words()?.summary ?? (lab === undefined ? '' : noteOf(lab))
   }
   return (
-    <Show when={guide.steps().length > 0}>
-      <p class="hint">{guide.words()?.summary}</p>
-      <div class="row wrap">
-        <button type="button" class="button" data-testid="to-lesson" onClick={toLesson}>
-          {words.toLesson}
-        </button>
+    <div class="setup-head">
+      <p class="meta">{note()}</p>
+      <div class="row tight">
+        <IconButton
+          label={words.undo}
+          disabled={!editing()?.canUndo}
+          onClick={() => void model.undo()}
+        >
+          <Undo2 size={16} />
+        </IconButton>
+        <IconButton
+          label={words.redo}
+          disabled={!editing()?.canRedo}
+          onClick={() => void model.redo()}
+        >
+          <Redo2 size={16} />
+        </IconButton>
         <Show when={isEdited(model)}>
           <button
             type="button"
@@ -90,58 +98,6 @@ function LessonLinks(): JSX.Element {
           </button>
         </Show>
       </div>
-      <Show when={'task' in (guide.steps()[guide.index()]?.ask ?? {})}>
-        <StepQuestion />
-      </Show>
-    </Show>
-  )
-}
-
-/** Opens a system's new experiment. Back returns to the run before, and a kept run stays for comparison. */
-function SystemChoice(props: { isOfLesson: boolean }): JSX.Element {
-  const { model, view, open } = useApp()
-  const current = (): string | undefined => (props.isOfLesson ? undefined : labOf(model)?.name)
-  const choose = (lab: string): void => {
-    const { versus } = view.study()
-    open({
-      ...homeAddress,
-      screen: 'lab',
-      lab,
-      tool: view.tool(),
-      versus: versus === versusLesson ? undefined : versus,
-    })
-  }
-  return (
-    <select
-      class="system"
-      aria-label={words.system}
-      onChange={({ currentTarget: list }) => {
-        choose(list.value)
-        // The list shows the lab, and 'Behaves like' shows the original.
-        list.value = originals.find(({ name }) => name === list.value)?.lab ?? list.value
-      }}
-    >
-      <Show when={current() === undefined}>
-        <option selected disabled>
-          {words.title}
-        </option>
-      </Show>
-      <For each={model.catalogue()?.labs}>
-        {(lab) => (
-          <option value={lab.name} selected={lab.name === current()}>
-            {systemName(lab)}
-          </option>
-        )}
-      </For>
-      <optgroup label={words.originals}>
-        <For
-          each={originals.filter(({ lab }) =>
-            model.catalogue()?.labs.some(({ name }) => name === lab),
-          )}
-        >
-          {({ name, label }) => <option value={name}>{label}</option>}
-        </For>
-      </optgroup>
-    </select>
+    </div>
   )
 }

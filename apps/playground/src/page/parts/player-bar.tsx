@@ -1,5 +1,5 @@
 import '../styles/player.css'
-import { For, type JSX, Show } from 'solid-js'
+import { children, For, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { IconButton } from './icon-button.tsx'
 import { Pause, Play, StepBack, StepForward } from './icons.tsx'
@@ -12,18 +12,15 @@ const speeds = Array.from(
   (_, index) => fastest / 10 ** (index / 2),
 )
 
-/** Play, single events, and a slider over the whole run. */
-export function PlayerBar(): JSX.Element {
+/**
+ * Play, single events, the speed, and a slider over the whole run. `children` take the slider's place. A player that
+ * `isBrief` has neither single events nor an automatic speed.
+ */
+export function PlayerBar(props: { isBrief?: boolean; children?: JSX.Element }): JSX.Element {
   const { model } = useApp()
   const { player } = model
   const track = () => model.run() ?? model.traced()
-  const end = (): number => Math.max(1, track()?.end ?? 1, player.shown().at)
-  const start = (): number => model.run()?.start ?? 0
-  const position = (): string => {
-    const traced = model.traced()
-    const { row, at } = player.shown()
-    return traced ? texts.sequence.stepOf(row + 1, traced.length) : texts.duration(at)
-  }
+  const slider = children(() => props.children)
   return (
     <section class="player-bar" aria-label={texts.play.label}>
       <button
@@ -38,43 +35,68 @@ export function PlayerBar(): JSX.Element {
         </Show>
         {player.playing() ? texts.play.pause : texts.play.play}
       </button>
-      <IconButton label={texts.play.back} onClick={() => player.step(-1)}>
-        <StepBack size={16} />
-      </IconButton>
-      <IconButton label={texts.play.forward} onClick={() => player.step(1)}>
-        <StepForward size={16} />
-      </IconButton>
-      <input
-        type="range"
-        data-testid="seek"
-        min="0"
-        max="1"
-        step="any"
-        value={(player.shown().at - start()) / (end() - start())}
-        aria-label={texts.line.scrubber}
-        aria-valuetext={position()}
-        onInput={(event) => {
-          player.pause()
-          player.seek(start() + Number(event.currentTarget.value) * (end() - start()))
-        }}
-      />
-      <output data-testid="clock" aria-label={texts.top.clock} aria-live="off">
-        {position()}
-      </output>
-      <Show when={!player.following()} children={<Speed />} />
-      <Show when={model.run()?.header.world === 'live' && !model.live.session()?.file}>
-        <button
-          type="button"
-          class="button"
-          data-testid="follow"
-          title={texts.play.follow}
-          aria-pressed={player.following()}
-          onClick={() => player.follow()}
-        >
-          {texts.play.following}
-        </button>
+      <Show when={!props.isBrief}>
+        <IconButton label={texts.play.back} onClick={() => player.step(-1)}>
+          <StepBack size={16} />
+        </IconButton>
+        <IconButton label={texts.play.forward} onClick={() => player.step(1)}>
+          <StepForward size={16} />
+        </IconButton>
+      </Show>
+      <Show when={slider()} fallback={<WholeRun />}>
+        {slider()}
+      </Show>
+      <Show when={!player.following() && (!props.isBrief || player.speed() !== automatic)}>
+        <Speed />
       </Show>
     </section>
+  )
+}
+
+function WholeRun(): JSX.Element {
+  const { model } = useApp()
+  const { shown } = model.player
+  const position = (): string => {
+    const traced = model.traced()
+    const { row, at } = shown()
+    return traced ? texts.sequence.stepOf(row + 1, traced.length) : texts.duration(at)
+  }
+  const end = (): number => Math.max(1, (model.run() ?? model.traced())?.end ?? 1, shown().at)
+  return (
+    <>
+      <Slider from={0} to={end()} position={position()} />
+      <Clock>{position()}</Clock>
+    </>
+  )
+}
+
+/** Moves the cursor between two times, in microseconds, and pauses. */
+export function Slider(props: { from: number; to: number; position: string }): JSX.Element {
+  const { player } = useApp().model
+  return (
+    <input
+      type="range"
+      data-testid="seek"
+      min="0"
+      max="1"
+      step="any"
+      value={(player.shown().at - props.from) / (props.to - props.from)}
+      aria-label={texts.line.scrubber}
+      aria-valuetext={props.position}
+      onInput={(event) => {
+        const at = props.from + Number(event.currentTarget.value) * (props.to - props.from)
+        player.pause()
+        player.seek(at)
+      }}
+    />
+  )
+}
+
+export function Clock(props: { children: JSX.Element }): JSX.Element {
+  return (
+    <output data-testid="clock" aria-label={texts.top.clock} aria-live="off">
+      {props.children}
+    </output>
   )
 }
 

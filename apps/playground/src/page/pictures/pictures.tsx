@@ -12,7 +12,6 @@ import {
   Switch,
 } from 'solid-js'
 import { Dynamic } from 'solid-js/web'
-import { versusLesson } from '../app/address.ts'
 import { useApp } from '../app/context.ts'
 import { stepsBefore } from '../guide/outcomes.ts'
 import { download } from '../parts/download.tsx'
@@ -39,8 +38,15 @@ import { besideMain, focusedOn, kindsFitting } from './step-focus.ts'
 const asideParts = download(() => import('./aside.tsx'))
 const codeParts = download(() => import('../code/deciding-code.tsx'))
 
-/** The pictures of the run or, in a composed lab, of the group that the user has opened. `code` replaces the lesson's source. */
-export function Pictures(props: { run: Run; code?: Component | undefined }): JSX.Element {
+/**
+ * The pictures of the run or, in a composed lab, of the group that the user has opened. `code` replaces the lesson's
+ * source. With `besideStage`, the picture that the Lab's stage has is left out.
+ */
+export function Pictures(props: {
+  run: Run
+  besideStage?: boolean
+  code?: Component | undefined
+}): JSX.Element {
   const app = useApp()
   const { model, view, guide } = app
   // `model.run` signals new rows, although the run stays the same object.
@@ -80,7 +86,13 @@ export function Pictures(props: { run: Run; code?: Component | undefined }): JSX
       <Show
         when={group()}
         fallback={
-          <RunPictures setup={setup()} staging={staging()} open={setOpened} code={props.code} />
+          <RunPictures
+            setup={setup()}
+            staging={staging()}
+            open={setOpened}
+            besideStage={props.besideStage === true}
+            code={props.code}
+          />
         }
       >
         {(shown) => <GroupPictures setup={setup()} group={shown()} close={close} />}
@@ -97,6 +109,7 @@ function RunPictures(props: {
   setup: PictureSetup
   staging: Staging
   open: (group: string) => void
+  besideStage: boolean
   code: Component | undefined
 }): JSX.Element {
   const { model, view, guide } = useApp()
@@ -107,14 +120,17 @@ function RunPictures(props: {
     const own = card?.kind === 'simulated' ? card.staging.pictures : undefined
     return pictures ?? own ?? defaultPictures(kinds())
   }
-  const main = (): readonly PictureKind[] =>
-    view.screen() !== 'lab' || view.study().versus === versusLesson
-      ? staged(props.staging)
-      : labPictures(props.setup.run, kinds())
   const isOffered = (kind: PictureKind): boolean =>
     kinds().has(kind) || (kind === 'system' && hasStores(props.setup.run))
+  const others = (): readonly PictureKind[] => {
+    const [onStage] = labPictures(props.setup.run, kinds())
+    return pictureKinds.filter((kind) => kind !== onStage && isOffered(kind))
+  }
+  const main = (): readonly PictureKind[] =>
+    props.besideStage ? others().slice(0, 1) : staged(props.staging)
   /** A lesson offers the pictures that its steps use, and the Lab all that the run has. */
   const tabs = createMemo((): readonly PictureKind[] => {
+    if (props.besideStage) return others()
     const offered = isLesson()
       ? [...guide.steps().flatMap(staged), ...main()]
       : [...main().slice(0, 1), ...pictureKinds.filter(isOffered)]

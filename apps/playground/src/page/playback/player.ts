@@ -1,4 +1,4 @@
-import { type Accessor, createSignal } from 'solid-js'
+import { type Accessor, createSignal, untrack } from 'solid-js'
 import type { Track } from '../run/track.ts'
 import { pauseTimeAfter } from './pause-time.ts'
 import { SeekAnimation } from './seek-animation.ts'
@@ -20,6 +20,8 @@ const shownEveryMs = 100
 /** The display lag behind a live cluster. By then most messages have arrived, so their full paths are known. */
 const liveLagMs = 250
 const reducedStepMs = 500
+/** A hidden tab draws no frames. Playing then goes on from where it was. */
+const tickMsMax = 1_000
 /** How long playing rests at a step of a story, so that its text can be read. */
 const readingMs = 3000
 
@@ -36,6 +38,8 @@ export interface PlaybackSource {
   track(): Track | undefined
   /** Whether all rows of the run are here. */
   complete(): boolean
+  /** Whether the run is being rerun with an action at the cursor, which must wait there. */
+  isRerunning(): boolean
   head(): LiveHead | undefined
   changed(): void
   /** The row between two others at which playing must stop, if there is one. */
@@ -53,11 +57,14 @@ export class Player {
   /** The story that playing and seeking keep to, while a lesson is shown. */
   storyline: Storyline | undefined
   readonly shown: Accessor<Moment>
+  /** The latest time that was shown since the run last changed. Anything before it is the past. */
+  readonly present: Accessor<number>
   readonly playing: Accessor<boolean>
   readonly following: Accessor<boolean>
   readonly speed: Accessor<number>
   readonly #source: PlaybackSource
   readonly #setShown: (moment: Moment) => void
+  readonly #setPresent: (at: number) => void
   readonly #setPlaying: (playing: boolean) => void
   readonly #setFollowing: (following: boolean) => void
   readonly #setSpeed: (speed: number) => void
@@ -70,6 +77,7 @@ export class Player {
   constructor(source: PlaybackSource, speed: readonly [Accessor<number>, (speed: number) => void]) {
     this.#source = source
     const [shown, setShown] = createSignal<Moment>(this.moment)
+    ;[this.present, this.#setPresent] = createSignal(0)
     const [playing, setPlaying] = createSignal(false)
     const [following, setFollowing] = createSignal(false)
     this.shown = shown
@@ -89,7 +97,7 @@ export class Player {
     const { storyline } = this
     const isOver = storyline?.next() === undefined && (isAtEnd || storyline?.isOver() === true)
     if (isOver && storyline !== undefined) storyline.goTo(0)
-    else if (isOver) this.restore(0)
+    else if (isOver) this.begin(0)
     this.#lastTickAt = performance.now()
     this.#restsUntil = isOver && storyline?.next() !== undefined ? this.#lastTickAt + readingMs : 0
     this.#setPlaying(true)
@@ -201,16 +209,22 @@ export class Player {
     this.#move({ at, row: this.#source.track()?.rowAt(at) ?? -1 })
   }
 
+  /** Puts the cursor into a run that is new from there on. */
+  begin(at: number): void {
+    this.#setPresent(0)
+    this.restore(at)
+  }
+
   /** Advances playback; `now` is in milliseconds. Returns whether there was anything to do. */
   tick(now: number): boolean {
     if (!this.playing()) return false
     const track = this.#source.track()
     if (track === undefined) return false
-    const elapsedMs = Math.max(0, now - this.#lastTickAt)
+    const elapsedMs = Math.min(tickMsMax, Math.max(0, now - this.#lastTickAt))
     if (this.#reducedMotion.matches && elapsedMs < reducedStepMs) return true
     this.#lastTickAt = now
     if (this.#animation !== undefined) return this.#animate(track, this.#animation, now)
-    if (now < this.#restsUntil) return true
+    if (now < this.#restsUntil || this.#source.isRerunning()) return true
     if (this.#reachStep(track, this.moment.at + elapsedMs * 1000 * this.currentSpeed, now))
       return true
     const head = this.#source.head()
@@ -263,7 +277,8 @@ export class Player {
 
   #advance(track: Track, by: number): void {
     const { end } = track
-    const at = Math.min(end, this.moment.at + by)
+    // The rows of a rerun may not have reached the cursor yet.
+    const at = Math.max(this.moment.at, Math.min(end, this.moment.at + by))
     this.moment = { at, row: track.rowAt(at) }
     if (at < end) return
     if (this.#source.head() !== undefined) this.#setFollowing(true)
@@ -282,6 +297,7 @@ export class Player {
 
   #show(now: number): void {
     this.#lastShown = now
+    if (this.moment.at > untrack(this.present)) this.#setPresent(this.moment.at)
     if (this.moment !== this.shown()) this.#setShown(this.moment)
   }
 }

@@ -38,6 +38,8 @@ export class Recording {
   readonly player: Player
   /** Where to put the cursor once its rows arrive. Set before a run reopens. */
   seekTarget: number | undefined
+  /** The number of the user's actions whose runs have not opened yet. */
+  actionsInFlight = 0
   /** The run prerecorded at build time, until it is edited. */
   stored: StoredRun | undefined
   readonly #setRun: (run: Run | undefined) => void
@@ -80,6 +82,7 @@ export class Recording {
         complete: () =>
           this.#head === undefined &&
           (judged() !== undefined || this.#run?.header.world === 'live'),
+        isRerunning: () => this.actionsInFlight > 0,
         head: () => this.#head,
         changed: () => this.frames.request(),
         stop: (after, upTo) => this.#run && stop(this.#run, after, upTo),
@@ -123,7 +126,7 @@ export class Recording {
     batch(() => {
       this.#reset()
       this.#setStarting(run && { nodes: run.header.nodes, ready: [] })
-      this.player.restore(0)
+      this.player.begin(0)
       if (run === undefined) this.player.pause()
       else this.player.follow()
     })
@@ -181,7 +184,8 @@ export class Recording {
     }
     batch(() => {
       this.#reset()
-      this.player.restore(this.seekTarget ?? 0)
+      if (message.editing?.isExtension === true) this.player.restore(this.player.moment.at)
+      else this.player.begin(this.seekTarget ?? 0)
     })
   }
 
@@ -190,7 +194,7 @@ export class Recording {
     batch(() => {
       this.#reset()
       this.#setTraced(new TracedRun(message))
-      this.player.restore(0)
+      this.player.begin(0)
     })
   }
 

@@ -1,4 +1,4 @@
-import type { NodeId } from '@lockstep/process'
+import type { Milliseconds, NodeId } from '@lockstep/process'
 import type { BoardRow, LogRow, PictureKind, Portrait, Scenario } from '@lockstep/sim'
 import { withLogChange } from '@lockstep/sim/internal'
 import type {
@@ -13,6 +13,7 @@ import type { SystemOutline } from '../../session/system.ts'
 import { Changes, ChangesByKey } from './changes.ts'
 import { ClientOperations } from './client-operations.ts'
 import { Flights } from './flights.ts'
+import { LoadPace } from './load-pace.ts'
 import { Pace } from './pace.ts'
 import { type NodeStatus, States } from './states.ts'
 import type { Track } from './track.ts'
@@ -34,7 +35,12 @@ export interface RunHeader {
   /** Why this scenario cannot run live, although its lab can. */
   readonly notLive?: string
   readonly editing?: Editing
+  /** The latest time to which the load can be extended; absent if it cannot. */
+  readonly extensionLimitMs?: Milliseconds
 }
+
+/** The real time for which a picture draws a message that would otherwise be too fast to see. */
+const shownFlightUs = 400_000
 
 /**
  * A run as the page holds it: the rows from the session, with indexes.
@@ -48,7 +54,6 @@ export class Run implements Track {
   readonly trace: Trace = new Trace()
   flights: Flights = new Flights()
   states: States = new States()
-  pace: Pace = new Pace()
   readonly summaries: ChangesByKey<NodeId, ShownSummary> = new ChangesByKey()
   /** The newest entries of each log, for labs that have one. */
   readonly logs: ChangesByKey<NodeId, readonly LogRow[]> = new ChangesByKey()
@@ -57,12 +62,15 @@ export class Run implements Track {
   readonly pictureKinds: Set<PictureKind> = new Set()
   /** The rows of cells of each participant, for labs that have them. */
   readonly boards: ChangesByKey<NodeId, readonly BoardRow[]> = new ChangesByKey()
+  /** When each operation succeeded, in microseconds. */
+  answeredAt: number[] = []
   /** Rows of marks, and rows of violations, in order. */
   marks: number[] = []
   violations: number[] = []
   /** Nodes and clients that sent or began something, with the row of the first time. */
   active: Map<NodeId, number> = new Map()
   #liveNext: NodeId | undefined
+  #pace: Pace | LoadPace | undefined
   readonly #nodes: Changes<readonly NodeId[]> = new Changes()
   #indexed = 0
   #operations: readonly OperationCard[] = []
@@ -72,6 +80,7 @@ export class Run implements Track {
     this.header = header
     this.start = start
     this.#liveNext = header.next
+    this.#pace = paceOf(header)
     this.#nodes.record(-1, header.nodes)
   }
 
@@ -191,7 +200,8 @@ export class Run implements Track {
     this.trace.truncate(row)
     this.flights = new Flights()
     this.states = new States()
-    this.pace = new Pace()
+    this.#pace = paceOf(this.header)
+    this.answeredAt = []
     this.marks = []
     this.violations = []
     this.active = new Map()
@@ -212,12 +222,14 @@ export class Run implements Track {
   }
 
   speedAt(at: number): number {
-    return this.pace.speedAt(at, this.delay)
+    return this.#pace?.speedAt(at, this.delay) ?? 1
   }
 
   /** The least time for which a picture draws a message at a moment, so that people can follow it. */
   flightUsAt(at: number): number {
-    return 400_000 * this.speedAt(at)
+    const pace = this.#pace
+    if (pace instanceof Pace) return 0
+    return shownFlightUs * Math.min(this.speedAt(at), pace?.steadySpeed ?? 1)
   }
 
   rowAt(at: number): number {
@@ -265,15 +277,22 @@ export class Run implements Track {
       const row = this.#indexed
       this.flights.record(trace, row)
       this.states.record(trace, row)
-      this.pace.record(trace, row)
+      this.#pace?.record(trace, row)
       const kind = trace.kind[row]
       const node = trace.node[row] ?? ''
       if ((kind === 'send' || kind === 'invoke') && !this.active.has(node))
         this.active.set(node, row)
       if (kind === 'mark') this.marks.push(row)
+      else if (kind === 'ok') this.answeredAt.push(this.timeOf(row))
       else if (kind === 'violation') this.violations.push(row)
     }
   }
+}
+
+/** A live run plays in real time. A simulation without a load has few events, and slows down for each. */
+function paceOf({ world, scenario }: RunHeader): Pace | LoadPace | undefined {
+  if (world === 'live') return undefined
+  return scenario.load === undefined ? new Pace() : new LoadPace()
 }
 
 /** Records a value, discarding any from this row on. */

@@ -19,6 +19,7 @@ export const openRequests: ReadonlySet<ToSession['type']> = new Set(['open', 'ne
 /** The requests that apply to the session's current run. */
 export const runRequests: ReadonlySet<ToSession['type']> = new Set<RunRequest['type']>([
   'edit',
+  'extend',
   'form',
   'figures',
   'fault',

@@ -27,6 +27,7 @@ const needed: Readonly<Record<AttachedRequest['type'], Right>> = {
   operate: 'act',
   rename: 'act',
   edit: 'act',
+  extend: 'act',
   undo: 'act',
   redo: 'act',
   members: 'own',
@@ -34,7 +35,6 @@ const needed: Readonly<Record<AttachedRequest['type'], Right>> = {
   'save-history': 'own',
   archive: 'own',
   link: 'own',
-  'start-live': 'own',
   'end-live': 'own',
 }
 
@@ -130,7 +130,6 @@ export class Attachment implements Viewer {
     this.#checkRight(needed[asked.type])
     if (asked.type === 'link') run[asked.do](asked.right)
     else if (asked.type === 'rename') this.#rename(checkedName(asked.name))
-    else if (asked.type === 'start-live') run.thread.post({ type: 'release' })
     else if (asked.type !== 'end-live') return this.#forward(asked)
     // The response comes first, because a page closes its connection when it is detached.
     this.#send({ type: 'done', request: asked.request, text: 'Done.', zh: '已完成。' })

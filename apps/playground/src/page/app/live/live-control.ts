@@ -18,13 +18,7 @@ interface LiveAddress {
 
 export type LiveControlOptions = Omit<LiveSessionOptions, 'target'>
 
-const liveOnly: ReadonlySet<Request['type']> = new Set([
-  'rename',
-  'link',
-  'start-live',
-  'end-live',
-  'conclude',
-])
+const liveOnly: ReadonlySet<Request['type']> = new Set(['rename', 'link', 'end-live', 'conclude'])
 
 /** Whether a live run answers a request, and not the session of the simulations. */
 export function isForLiveRun({ type }: Request): boolean {

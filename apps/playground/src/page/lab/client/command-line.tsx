@@ -1,7 +1,6 @@
 import { createEffect, createSignal, type JSX, on } from 'solid-js'
 import { useApp } from '../../app/context.ts'
 import { focusIds } from '../../app/focus.ts'
-import { CornerDownLeft } from '../../parts/icons.tsx'
 import { texts } from '../../texts.ts'
 
 /** The input for operations. Up and Down recall earlier lines. */
@@ -46,6 +45,8 @@ export function CommandLine(props: {
         data-testid="console-input"
         type="text"
         autocomplete="off"
+        autocapitalize="off"
+        enterkeyhint="send"
         spellcheck={false}
         aria-label={texts.console.input}
         aria-invalid={props.isWrong}
@@ -55,10 +56,6 @@ export function CommandLine(props: {
         onInput={(event) => setLine(event.currentTarget.value)}
         onKeyDown={onKeyDown}
       />
-      <button type="submit" class="button primary" data-testid="console-run" disabled={idle()}>
-        <CornerDownLeft size={14} />
-        {texts.console.run}
-      </button>
     </form>
   )
 }

@@ -1,5 +1,5 @@
 import { personId } from '@lockstep/sim'
-import { createEffect, createMemo, createSignal, For, type JSX, on, Show } from 'solid-js'
+import { createEffect, createMemo, createSignal, For, Index, type JSX, on, Show } from 'solid-js'
 import type { OperationCard, LocalizedMessage } from '../../../session/protocol.ts'
 import { useApp } from '../../app/context.ts'
 import { labOf } from '../../app/lab.ts'
@@ -8,6 +8,8 @@ import { translateOperation } from '../../translate-run.ts'
 import { translateMessage, texts } from '../../texts.ts'
 import { CommandLine } from './command-line.tsx'
 import { outcomeOf } from '../inspector/outcome.ts'
+
+const examplesShown = 3
 
 /** A client console, in which the user types operations and sees their results. */
 export function Console(): JSX.Element {
@@ -34,13 +36,18 @@ export function Console(): JSX.Element {
     }
   }
   return (
-    <section class="console panel-part" aria-label={texts.console.title}>
+    <section class="console" aria-label={texts.console.title}>
+      <h2>{texts.console.title}</h2>
       <CommandLine submit={submit} example={examples()[0]} isWrong={problem() !== undefined} />
-      <p class="meta">
-        {model.run()?.header.world === 'live'
-          ? texts.console.runNow
-          : texts.console.runAt(model.player.shown().at)}
-      </p>
+      <div class="examples">
+        <For each={examples().slice(0, examplesShown)}>
+          {(example) => (
+            <button type="button" class="example" onClick={() => void submit(example)}>
+              {example}
+            </button>
+          )}
+        </For>
+      </div>
       <Show when={problem()}>
         {(text) => (
           <p class="problem" role="alert">
@@ -48,72 +55,46 @@ export function Console(): JSX.Element {
           </p>
         )}
       </Show>
-      <Show when={examples().length > 0}>
-        <div class="examples">
-          <span>{texts.console.examples}</span>
-          <For each={examples()}>
-            {(example) => (
-              <button type="button" class="example" onClick={() => void submit(example)}>
-                {example}
-              </button>
-            )}
-          </For>
-        </div>
-      </Show>
       <OwnOperations />
     </section>
   )
 }
 
+/** The user's operations up to the cursor, the newest one first. */
 function OwnOperations(): JSX.Element {
   const { model } = useApp()
   const own = createMemo<readonly OperationCard[]>(() => {
     const live = model.live.session()
     const id = live === undefined ? personId : live.client
-    const run = model.run()
-    return run?.operations.filter(({ client }) => run.clientOf(client) === id) ?? []
+    return id === undefined ? [] : (model.run()?.operationsBy(id).all.toReversed() ?? [])
   })
-  let list!: HTMLOListElement
-  const count = createMemo(() => own().length)
-  // Only the list may scroll. On a phone its newest line is at the top.
-  const showNewest = (): void => {
-    const newest = list.lastElementChild?.getBoundingClientRect()
-    if (newest !== undefined) list.scrollTop += newest.top - list.getBoundingClientRect().top
-  }
-  createEffect(on(count, showNewest))
+  // A live answer is shown at once, although the picture lags a little.
+  const now = (): number =>
+    model.player.following() ? Number.POSITIVE_INFINITY : model.player.shown().at
   return (
-    <>
-      <Show when={own().length === 0}>
-        <p class="empty">{texts.console.empty}</p>
-      </Show>
-      <ol
-        class="operations"
-        data-testid="console-output"
-        ref={(element) => {
-          list = element
-        }}
+    <ol class="own-operations" data-testid="console-output">
+      <Index
+        each={own().filter(({ invokedAt }) => invokedAt <= now())}
+        fallback={<li class="meta">{texts.console.empty}</li>}
       >
-        <For each={own()}>{(operation) => <OwnOperation operation={operation} />}</For>
-      </ol>
-    </>
+        {(operation) => <OwnOperation operation={operation()} now={now()} />}
+      </Index>
+    </ol>
   )
 }
 
-function OwnOperation(props: { operation: OperationCard }): JSX.Element {
+function OwnOperation(props: { operation: OperationCard; now: number }): JSX.Element {
   const { model } = useApp()
+  const shown = (): OperationCard => {
+    const { label: _label, ...card } = props.operation
+    if (card.endedAt !== undefined && card.endedAt <= props.now) return props.operation
+    const label = card.askedLabel
+    return { ...card, text: card.asked, ...(label && { label }), outcome: 'invoke' }
+  }
   return (
-    <li data-outcome={props.operation.outcome}>
-      <button
-        type="button"
-        onClick={() => {
-          model.select({ kind: 'operation', id: props.operation.id })
-          model.player.pause()
-          model.player.seek(props.operation.endedAt ?? props.operation.invokedAt)
-        }}
-      >
-        <code>{translateOperation(model.run(), props.operation)}</code>
-        <span>{outcomeOf(props.operation)}</span>
-      </button>
+    <li data-outcome={shown().outcome}>
+      <code>{translateOperation(model.run(), shown())}</code>
+      <span>{outcomeOf(shown())}</span>
     </li>
   )
 }

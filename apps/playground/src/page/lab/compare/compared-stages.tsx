@@ -5,14 +5,15 @@ import { CentreState } from '../../parts/centre-state.tsx'
 import { ConnectionBanner } from '../../parts/connection-banner.tsx'
 import { Notices } from '../../parts/notices.tsx'
 import { Pictures } from '../../pictures/pictures.tsx'
-import { StepCaption } from '../../pictures/step-caption.tsx'
 import { texts } from '../../texts.ts'
+import { Sentence } from '../sentence/sentence.tsx'
+import { LabStage } from '../stage/lab-stage.tsx'
 import { type Comparison, isChanged } from './comparison.ts'
 import { costAt } from './cost.ts'
 import { divergenceOf } from './divergence.ts'
 import type { ComparedRun } from './simulate-beside.ts'
 
-/** Two to four runs side by side, at the same moment. A lesson's runs show what each has cost so far. */
+/** Two to four runs side by side, at the same moment. A lesson's runs have its pictures, and show what each has cost so far. */
 export function ComparedStages(props: { comparison: Comparison }): JSX.Element {
   return (
     <div class="compared" style={{ '--sides': props.comparison.runs().length }}>
@@ -21,7 +22,7 @@ export function ComparedStages(props: { comparison: Comparison }): JSX.Element {
           <Column
             run={run}
             title={props.comparison.titleOf(run)}
-            hasCost={!props.comparison.isKept()}
+            isOfLesson={!props.comparison.isKept()}
           />
         )}
       </For>
@@ -29,12 +30,12 @@ export function ComparedStages(props: { comparison: Comparison }): JSX.Element {
   )
 }
 
-function Column(props: { run: ComparedRun; title: string; hasCost: boolean }): JSX.Element {
+function Column(props: { run: ComparedRun; title: string; isOfLesson: boolean }): JSX.Element {
   const { app, rival } = props.run
   const { model } = app
   const cost = () => {
     const run = model.run()
-    return run === undefined || !props.hasCost ? undefined : costAt(run, model.player.shown())
+    return run === undefined || !props.isOfLesson ? undefined : costAt(run, model.player.shown())
   }
   const verdict = () => model.recording.judged()?.verdict.is
   return (
@@ -57,9 +58,14 @@ function Column(props: { run: ComparedRun; title: string; hasCost: boolean }): J
         </Show>
       </div>
       <AppContext.Provider value={app}>
+        <Sentence />
         <div class="lesson-stage">
           <Show when={model.run()} fallback={<p class="centre-state">{texts.loading}</p>}>
-            {(run) => <Pictures run={run()} />}
+            {(run) => (
+              <Show when={props.isOfLesson} fallback={<LabStage run={run()} />}>
+                <Pictures run={run()} />
+              </Show>
+            )}
           </Show>
           <Show when={model.run() ?? model.status() === 'failed'} children={<CentreState />} />
           <Show when={rival()}>
@@ -67,7 +73,6 @@ function Column(props: { run: ComparedRun; title: string; hasCost: boolean }): J
             <Notices />
           </Show>
         </div>
-        <StepCaption />
       </AppContext.Provider>
       <Show when={cost()}>
         {(now) => (

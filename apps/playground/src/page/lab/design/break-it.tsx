@@ -20,7 +20,8 @@ export function BreakIt(props: { editor: Editor }): JSX.Element {
     // Without a connection there is nothing left to stop.
     if (model.searching() !== undefined) model.request({ type: 'stop-search' }).catch(() => {})
   }
-  createEffect(on(editor.scenario, abandon, { defer: true }))
+  const isExtension = (): boolean => model.run()?.header.editing?.isExtension === true
+  createEffect(on(editor.scenario, () => isExtension() || abandon(), { defer: true }))
   onCleanup(abandon)
   const search = async (): Promise<void> => {
     await editor.settled()
@@ -47,7 +48,7 @@ export function BreakIt(props: { editor: Editor }): JSX.Element {
       <SearchProgress>
         <button
           type="button"
-          class="button primary"
+          class="button"
           data-testid="break-it"
           ref={(element) => {
             start = element

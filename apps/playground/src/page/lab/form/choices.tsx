@@ -5,14 +5,14 @@ import { For, type JSX, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
 import type { Editor } from './editor.ts'
 import { ChoiceField } from './fields.tsx'
-import { NamedDesignChoice } from './named-design.tsx'
+import { DesignPath } from './named-design.tsx'
 import { optionLabel } from './words.ts'
 import type { Run } from '../../run/run.ts'
 import { speakerOf } from '../../translate-run.ts'
 import { choiceLabel, designWords, failureLabel, partLabel, reasonText } from './design-words.ts'
 
 /** The named design, a choice for each part, one for what goes wrong, and what the last change brought with it. */
-export function Choices(props: { editor: Editor; children: JSX.Element }): JSX.Element {
+export function Choices(props: { editor: Editor }): JSX.Element {
   const { model } = useApp()
   const { editor } = props
   const notes = (): readonly string[] => {
@@ -25,7 +25,7 @@ export function Choices(props: { editor: Editor; children: JSX.Element }): JSX.E
   return (
     <div class="design-choices">
       <Show when={editor.form()?.design?.named.length}>
-        <NamedDesignChoice editor={editor} />
+        <DesignPath editor={editor} />
       </Show>
       <For each={parts().map(({ name }) => name)}>
         {(name) => (
@@ -41,7 +41,6 @@ export function Choices(props: { editor: Editor; children: JSX.Element }): JSX.E
         <Show when={editor.form()?.design?.failures.length}>
           <Failures editor={editor} />
         </Show>
-        {props.children}
       </div>
     </div>
   )

@@ -10,12 +10,12 @@ import type { Editor } from './editor.ts'
 import { FaultList } from './fault-list.tsx'
 import { ChoiceField, SettingField } from './fields.tsx'
 import { type FormSection, foldedValue, settingsIn } from './folded-values.ts'
-import { PresetChoice } from './preset.tsx'
+import { PresetNotes } from './preset.tsx'
 import { SiteFields } from './sites.tsx'
 import { words } from './words.ts'
 
-/** All that the user can change in a simulation. Servers and faults are open at first, unless a design stands before them, followed by `children`. */
-export function Form(props: { editor: Editor; children: JSX.Element }): JSX.Element {
+/** All that the user can change in a simulation. Servers and faults are open at first, unless a design stands before them. */
+export function Form(props: { editor: Editor }): JSX.Element {
   const { editor } = props
   const layout = createMemo(() => editor.form() && (editor.form()?.design ? 'design' : 'lab'))
   const has = (wanted: Section): boolean => settingsIn(editor, wanted).length > 0
@@ -33,11 +33,8 @@ export function Form(props: { editor: Editor; children: JSX.Element }): JSX.Elem
     <Show when={layout()} keyed>
       {(shown) => (
         <div class="form" data-testid="form">
-          <Problem editor={editor} />
-          <PresetChoice editor={editor} />
-          <Show when={shown === 'design'}>
-            <Choices editor={editor}>{props.children}</Choices>
-          </Show>
+          <PresetNotes editor={editor} />
+          <Show when={shown === 'design'} children={<Choices editor={editor} />} />
           <Show when={has('servers')} children={<Part section="servers" />} />
           <Part section="faults" children={<FaultList editor={editor} />} />
           <Part section="sites" children={<SiteFields editor={editor} />} />
@@ -64,7 +61,8 @@ function Fields(props: { editor: Editor; section: Section }): JSX.Element {
   return <For each={names()}>{(name) => <SettingField editor={props.editor} name={name} />}</For>
 }
 
-function Problem(props: { editor: Editor }): JSX.Element {
+/** Why the last edit was refused. It may have come from the bar, while the form is closed. */
+export function Problem(props: { editor: Editor }): JSX.Element {
   return (
     <Show when={props.editor.problem()}>
       {(problem) => (

@@ -5,16 +5,14 @@ import type { Selection } from '../../app/selection.ts'
 import { IconButton } from '../../parts/icon-button.tsx'
 import { X } from '../../parts/icons.tsx'
 import { texts } from '../../texts.ts'
+import type { Editor } from '../form/editor.ts'
 import { MessageInspector } from './message-inspector.tsx'
 import { NodeInspector } from './node-inspector.tsx'
 import { ClientInspector, OperationInspector } from './operation-inspector.tsx'
 import { VerdictPanel } from './verdict-panel.tsx'
 
-/** The details of the selection. In a comparison, `of` names its run. `cause` is that of its violation. */
-export function Inspector(props: {
-  of: string | undefined
-  cause: string | undefined
-}): JSX.Element {
+/** The details of the selection. In a comparison, `of` names its run. */
+export function Inspector(props: { of: string | undefined; editor: Editor }): JSX.Element {
   const { model } = useApp()
   const selected = <K extends Selection['kind']>(
     kind: K,
@@ -39,7 +37,7 @@ export function Inspector(props: {
         </IconButton>
       </div>
       <div class="part-body" role="group" aria-label={title()} tabindex={0}>
-        <Switch fallback={<VerdictPanel cause={props.cause} />}>
+        <Switch fallback={<VerdictPanel editor={props.editor} />}>
           <Match when={selected('node')}>{(it) => <NodeInspector id={it().id} />}</Match>
           <Match when={selected('message')}>{(it) => <MessageInspector row={it().row} />}</Match>
           <Match when={selected('operation')}>{(it) => <OperationInspector id={it().id} />}</Match>

@@ -6,14 +6,26 @@ import { findingsIn } from '../../app/findings.ts'
 import { flawsOf } from '../../app/lab.ts'
 import { goToViolation, showEvidence } from '../../app/navigation.ts'
 import { translate, translateName, texts } from '../../texts.ts'
+import { unjudgedIn } from '../../app/unjudged.ts'
+import { basisOf, caveatsOf } from '../caveats.ts'
+import type { Editor } from '../form/editor.ts'
+import { EndFaults } from '../form/fault-list.tsx'
+import { figureSentence } from '../form/figure-words.ts'
+import { Adjustments } from '../live/adjustments.tsx'
+import { Conclusion } from '../live/conclusion.tsx'
 import { liveVerdictTexts } from '../live/verdict-texts.ts'
 import { VerdictGaps } from './verdict-gaps.tsx'
 import { OperationList } from './operation-inspector.tsx'
 import { translateFact } from '../../translate-run.ts'
 
 /** The cause of a violation, the verdicts of all checkers, and the operations that prove them. */
-export function VerdictPanel(props: { cause: string | undefined }): JSX.Element {
+export function VerdictPanel(props: { editor: Editor }): JSX.Element {
   const { model } = useApp()
+  const { editor } = props
+  const cause = (): string | undefined => {
+    const fact = editor.isCurrent() ? editor.figures()?.figures.cause : undefined
+    return fact && figureSentence(model.run(), { say: 'figures.because', cause: fact })
+  }
   const judged = model.recording.judged
   const others = createMemo<readonly Verdict[]>(() =>
     (judged()?.verdicts ?? []).filter(({ text }) => text !== judged()?.verdict.text),
@@ -21,15 +33,15 @@ export function VerdictPanel(props: { cause: string | undefined }): JSX.Element 
   return (
     <div class="verdict-panel">
       <ActiveFlaws />
-      <Show when={props.cause}>
+      <Show when={cause()}>
         <p class="verdict-text main" data-testid="cause">
-          {props.cause}
+          {cause()}
         </p>
       </Show>
       <Show when={judged()} fallback={<p class="empty">{texts.verdict.running}</p>}>
         {(current) => (
           <>
-            <VerdictText verdict={current().verdict} main={props.cause === undefined} />
+            <VerdictText verdict={current().verdict} main={cause() === undefined} />
             <Show
               when={current().live}
               fallback={
@@ -38,16 +50,19 @@ export function VerdictPanel(props: { cause: string | undefined }): JSX.Element 
                     {texts.verdict.examined(model.run()?.operations.length ?? 0, current().steps)}
                   </p>
                   <Expectation is={current().verdict.is} />
+                  <For each={[...unjudgedIn(model), ...caveatsOf(editor), basisOf(model, editor)]}>
+                    {(note) => <p class="meta">{note}</p>}
+                  </For>
+                  <Show when={current().verdict.is === 'unknown'}>
+                    <EndFaults editor={editor} />
+                  </Show>
                 </>
               }
             >
               {(live) => (
                 <>
-                  <p class="meta">
-                    {liveVerdictTexts.examined(live().operations)}
-                    <br />
-                    {liveVerdictTexts.stage[live().stage]}
-                  </p>
+                  <p class="meta">{liveVerdictTexts.examined(live().operations)}</p>
+                  <Conclusion live={live()} />
                   <Show when={live().stage === 'final' && current().verdict.is === 'holds'}>
                     <MissedViolation />
                   </Show>
@@ -71,6 +86,7 @@ export function VerdictPanel(props: { cause: string | undefined }): JSX.Element 
               </ul>
             </Show>
             <Show when={current().live}>{(live) => <VerdictGaps live={live()} />}</Show>
+            <Adjustments message={model.live.session()?.latest('adjustments')} />
           </>
         )}
       </Show>

@@ -8,7 +8,6 @@ import type {
 import { adjustmentSentence } from '../../../texts/adjustment-sentence.ts'
 import { adjustments } from '../../../texts/adjustments.ts'
 import { adjustmentsZh } from '../../../texts/zh-adjustments.ts'
-import { Collapsible } from '../../parts/collapsible.tsx'
 import { language, textsOf, translate, translateName } from '../../texts.ts'
 
 const words = textsOf(adjustments, adjustmentsZh)
@@ -19,14 +18,15 @@ export function Adjustments(props: { message: AdjustmentsMessage | undefined }):
   return (
     <Show when={(listed()?.length ?? 0) > 0 && props.message}>
       {(message) => (
-        <Collapsible name="live-adjustments" title={words.title}>
+        <>
+          <h3>{words.title}</h3>
           <ul class="live-adjustments" data-testid="adjustments">
             <Index each={listed()}>{(one) => <li>{sentenceOf(one())}</li>}</Index>
             <Show when={message().omitted > 0}>
               <li>{words.omitted(message().omitted)}</li>
             </Show>
           </ul>
-        </Collapsible>
+        </>
       )}
     </Show>
   )
@@ -45,11 +45,7 @@ export function FigureAdjustments(props: { message: AdjustmentsMessage | undefin
 export function Lag(props: { message: AdjustmentsMessage | undefined }): JSX.Element {
   return (
     <Show when={props.message?.adjustments.find(({ type }) => type === 'lag')}>
-      {(lag) => (
-        <p class="meta" data-testid="lag">
-          {sentenceOf(lag())}
-        </p>
-      )}
+      {(lag) => <span data-testid="lag"> · {sentenceOf(lag())}</span>}
     </Show>
   )
 }

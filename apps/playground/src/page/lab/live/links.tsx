@@ -5,7 +5,6 @@ import { homeAddress, writeAddress } from '../../app/address.ts'
 import { copyText } from '../../app/clipboard.ts'
 import { useApp } from '../../app/context.ts'
 import type { ShownSession } from '../../app/live/shown-session.ts'
-import { Collapsible } from '../../parts/collapsible.tsx'
 import { IconButton } from '../../parts/icon-button.tsx'
 import { Copy } from '../../parts/icons.tsx'
 import { attempt } from './attempt.ts'
@@ -24,16 +23,15 @@ export function Links(props: { session: ShownSession }): JSX.Element {
     return proxy === undefined ? liveTexts.localOnly : liveTexts.behindProxy(proxy)
   }
   return (
-    <Collapsible name="live-links" title={liveTexts.share}>
-      <div class="live-links">
-        <For each={['watch', 'act'] as const}>
-          {(right) => <LinkRow right={right} url={urlOf(keys()[right])} />}
-        </For>
-        <Show when={Object.keys(keys()).length > 0 && isLoopback(base().hostname)}>
-          <p class="meta">{advice()}</p>
-        </Show>
-      </div>
-    </Collapsible>
+    <div class="live-links">
+      <h2>{liveTexts.share}</h2>
+      <For each={['watch', 'act'] as const}>
+        {(right) => <LinkRow right={right} url={urlOf(keys()[right])} />}
+      </For>
+      <Show when={Object.keys(keys()).length > 0 && isLoopback(base().hostname)}>
+        <p class="meta">{advice()}</p>
+      </Show>
+    </div>
   )
 }
 

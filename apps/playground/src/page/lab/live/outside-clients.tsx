@@ -5,13 +5,12 @@ import { useApp } from '../../app/context.ts'
 import { IconButton } from '../../parts/icon-button.tsx'
 import { Copy } from '../../parts/icons.tsx'
 import { texts } from '../../texts.ts'
-import { isHeld } from './hold.tsx'
 
-/** The live cluster's gateway endpoints, and the activity of external clients. A held cluster may not answer those yet. */
+/** The live cluster's gateway endpoints, and the activity of external clients. */
 export function OutsideClients(): JSX.Element {
   const { model } = useApp()
   return (
-    <Show when={!isHeld(model) && model.recording.gateway()}>
+    <Show when={model.recording.gateway()}>
       {(gateway) => (
         <section class="outside panel-part" aria-label={texts.outside.title(gateway().protocol)}>
           <div class="part-head">

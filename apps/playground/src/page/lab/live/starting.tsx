@@ -1,27 +1,21 @@
-import { For, type JSX, Show } from 'solid-js'
+import { type JSX, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
-import { texts } from '../../texts.ts'
+import { participantName } from '../../translate-run.ts'
+import { liveTexts } from './texts.ts'
 
-/** Shows a live cluster's startup progress. */
+/** Says which processes a live run is waiting for. It stands in the place of the sentence. */
 export function Starting(): JSX.Element {
   const { model } = useApp()
-  const { starting } = model.recording
   return (
-    <Show when={starting()}>
+    <Show when={model.recording.starting()}>
       {(now) => (
-        <div class="starting" role="status" data-testid="starting">
-          <strong>{texts.stage.startingProcesses}</strong>
-          <ul>
-            <For each={now().nodes}>
-              {(id) => (
-                <li>
-                  <code>{id}</code>{' '}
-                  {now().ready.includes(id) ? texts.stage.processRuns : texts.stage.processStarts}
-                </li>
-              )}
-            </For>
-          </ul>
-        </div>
+        <p class="sentence" role="status" data-testid="starting">
+          {liveTexts.starting(
+            now()
+              .nodes.filter((id) => !now().ready.includes(id))
+              .map((id) => participantName(model.run(), id)),
+          )}
+        </p>
       )}
     </Show>
   )

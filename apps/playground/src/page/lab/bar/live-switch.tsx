@@ -1,9 +1,8 @@
-import { type JSX, Show } from 'solid-js'
+import { For, type JSX, Show } from 'solid-js'
 import { type App, useApp } from '../../app/context.ts'
 import { labOf } from '../../app/lab.ts'
 import { goLive, returnToSimulation } from '../../app/worlds.ts'
-import { ButtonRow } from './button-row.tsx'
-import { words } from './words.ts'
+import { words } from '../form/words.ts'
 import { translate } from '../../texts.ts'
 
 /** Switches between the simulation and OS processes. */
@@ -13,16 +12,22 @@ export function LiveSwitch(): JSX.Element {
   const world = () => model.run()?.header.world
   return (
     <Show when={labOf(model)?.live}>
-      <ButtonRow
-        title={words.worlds.title}
-        buttons={(['simulated', 'live'] as const).map((own) => ({
-          id: `world=${own}`,
-          label: words.worlds[own],
-          hint: words.worlds.hints[own],
-          isChosen: own === world(),
-          choose: () => own === world() || switchWorld(app),
-        }))}
-      />
+      <div class="world-switch" role="group" aria-label={words.worlds.title}>
+        <For each={['simulated', 'live'] as const}>
+          {(own) => (
+            <button
+              type="button"
+              class="button"
+              data-choice={`world=${own}`}
+              title={words.worlds.hints[own]}
+              aria-pressed={own === world()}
+              onClick={() => own === world() || switchWorld(app)}
+            >
+              {words.worlds[own]}
+            </button>
+          )}
+        </For>
+      </div>
     </Show>
   )
 }
@@ -35,10 +40,6 @@ function switchWorld(app: App): void {
   else if (run?.notLive !== undefined) model.notices.show(translate(run.notLive, 'reason.notLive'))
   else if (run !== undefined) {
     const experiment = model.experiment()?.id
-    void goLive(app, {
-      scenario: run.scenario,
-      held: true,
-      ...(experiment !== undefined && { experiment }),
-    })
+    void goLive(app, { scenario: run.scenario, ...(experiment !== undefined && { experiment }) })
   }
 }
