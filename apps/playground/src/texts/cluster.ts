@@ -1,7 +1,6 @@
 /** The UI strings for changes to a cluster. */
 export const cluster = {
   members: {
-    label: 'Members',
     add: (id: string) => `Add ${id}`,
     adding: (id: string) => `Adding ${id}…`,
     removing: (id: string) => `Removing ${id}…`,
@@ -16,7 +15,6 @@ export const cluster = {
   holding: {
     hold: (from: string, to: string) => `Hold messages ${from} → ${to}`,
     release: (from: string, to: string) => `Release messages ${from} → ${to}`,
-    state: 'held until released',
     waiting: (n: number) => `${n} held`,
     span: (links: readonly string[]) =>
       links.length <= 2 ? `held ${links.join(', ')}` : `held ${links.length} links`,

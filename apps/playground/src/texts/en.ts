@@ -169,17 +169,6 @@ export const en = {
 
   tip: {
     link: (from: string, to: string) => `${from} → ${to}`,
-    linkState: (cut: boolean, cutBack: boolean): string =>
-      cut && cutBack ? 'cut both ways' : cut ? 'cut' : cutBack ? 'way back cut' : 'whole',
-    flightTook: (us: number) => `arrives after ${aboutMs(us)}`,
-    log: (end: number, synced: number, commit: number, applied: number) =>
-      `log ${end} · synced ${synced} · commit ${commit} · applied ${applied}`,
-    unsynced: (n: number) => `${counted(n, 'write')} not durable`,
-    timer: (name: string, us: number) => `${name} in ${aboutMs(us)}`,
-    clockOff: (us: number) => `clock ${signedMs(us)}`,
-    you: 'This client does what you type in the panel “Client”.',
-    final: 'This client reads everything back after all faults are healed.',
-    votes: (granted: number, needed: number) => `${granted} of ${needed} votes`,
   },
 
   fate: {
@@ -193,7 +182,7 @@ export const en = {
   },
 
   do: {
-    crash: (id: string) => `Crash ${id}: kill its process`,
+    crash: (id: string) => `Kill ${id}`,
     powerOff: (id: string) => `Power off the machine of ${id}`,
     stop: (id: string) => `Shut down ${id} gracefully`,
     restart: (id: string) => `Restart ${id}`,
@@ -201,7 +190,7 @@ export const en = {
     pause: (id: string) => `Pause ${id}`,
     resume: (id: string) => `Resume ${id}`,
     isolate: (id: string) => `Isolate ${id}`,
-    rejoin: (id: string) => `Heal all links of ${id}`,
+    rejoin: (id: string) => `Rejoin ${id}`,
     cut: (from: string, to: string) => `Cut ${from} → ${to}`,
     cutBoth: (a: string, b: string) => `Cut ${a} ↔ ${b}`,
     mend: (from: string, to: string) => `Heal ${from} → ${to}`,
@@ -220,12 +209,7 @@ export const en = {
     clockFast: (id: string) => `Fast clock on ${id}`,
     clockSlow: (id: string) => `Slow clock on ${id}`,
     clockTrue: (id: string) => `True clock rate on ${id}`,
-    heal: 'Heal everything',
-    partition: 'Partition…',
     inspect: (id: string) => `Inspect ${id}`,
-    inspectMessage: 'Inspect this message',
-    follow: (name: string) => `Go to where ${name} ends`,
-    operate: 'Run an operation…',
     selectFirst: 'Select a node first: click it, or press Tab to reach the nodes.',
     openFirst: 'Pick an experiment first.',
   },

@@ -25,8 +25,8 @@ export const home = {
   live: 'Start a live cluster',
   shop: 'The shop: IDs, locks and transactions',
   cluster: 'A running Raft cluster',
-  crash: (node: string) => `Crash ${node}`,
-  roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', down: 'crashed' },
+  term: (term: number) => `term ${term}`,
+  roles: { leader: 'leader', follower: 'follower', candidate: 'candidate' },
   stories: {
     starting: 'The cluster is starting…',
     steady: (leader: string, term: number) =>

@@ -2,7 +2,6 @@ import type { cluster } from './cluster.ts'
 
 export const clusterZh: typeof cluster = {
   members: {
-    label: '成员',
     add: (id) => `加入 ${id}`,
     adding: (id) => `正在加入 ${id}…`,
     removing: (id) => `正在移除 ${id}…`,
@@ -17,7 +16,6 @@ export const clusterZh: typeof cluster = {
   holding: {
     hold: (from, to) => `扣留 ${from} → ${to} 的消息`,
     release: (from, to) => `放行 ${from} → ${to} 的消息`,
-    state: '扣留中，等待放行',
     waiting: (n) => `扣留 ${n} 条`,
     span: (links) =>
       links.length <= 2 ? `扣留 ${links.join('、')}` : `扣留 ${links.length} 条链路的消息`,

@@ -16,8 +16,8 @@ export const homeZh: typeof home = {
   live: '启动真实集群',
   shop: '秒杀商店：综合运用 ID、锁和事务',
   cluster: '正在运行的 Raft 集群',
-  crash: (node) => `让 ${node} 崩溃`,
-  roles: { leader: 'Leader', follower: 'Follower', candidate: 'Candidate', down: '已崩溃' },
+  term: (term) => `任期 ${term}`,
+  roles: { leader: 'Leader', follower: 'Follower', candidate: 'Candidate' },
   stories: {
     starting: '集群正在启动…',
     steady: (leader, term) => `${leader} 是任期 ${term} 的 Leader，正在复制客户端的写入。`,

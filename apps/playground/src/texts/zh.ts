@@ -168,17 +168,6 @@ export const zh: Texts = {
 
   tip: {
     link: (from, to) => `${from} → ${to}`,
-    linkState: (cut, cutBack) =>
-      cut && cutBack ? '双向断开' : cut ? '断开' : cutBack ? '反方向断开' : '正常',
-    flightTook: (us) => `${aboutMs(us)}后到达`,
-    log: (end, synced, commit, applied) =>
-      `日志 ${end} · 已落盘 ${synced} · 已提交 ${commit} · 已应用 ${applied}`,
-    unsynced: (n) => `${count.format(n)} 次写入尚未落盘`,
-    timer: (name, us) => `${name}：${aboutMs(us)}后到期`,
-    clockOff: (us) => `时钟偏差 ${signedMs(us)}`,
-    you: '这个客户端执行你在“客户端”面板中输入的操作。',
-    final: '所有故障排除后，这个客户端把数据全部读一遍。',
-    votes: (granted, needed) => `已得 ${granted} 票，需要 ${needed} 票`,
   },
 
   fate: {
@@ -192,7 +181,7 @@ export const zh: Texts = {
   },
 
   do: {
-    crash: (id) => `让 ${id} 崩溃：杀死进程`,
+    crash: (id) => `杀死 ${id}`,
     powerOff: (id) => `让 ${id} 所在的机器断电`,
     stop: (id) => `正常停止 ${id}`,
     restart: (id) => `重启 ${id}`,
@@ -200,7 +189,7 @@ export const zh: Texts = {
     pause: (id) => `暂停 ${id}`,
     resume: (id) => `继续运行 ${id}`,
     isolate: (id) => `隔离 ${id}`,
-    rejoin: (id) => `恢复 ${id} 的所有链路`,
+    rejoin: (id) => `重新接入 ${id}`,
     cut: (from, to) => `断开 ${from} → ${to}`,
     cutBoth: (a, b) => `断开 ${a} ↔ ${b}`,
     mend: (from, to) => `恢复 ${from} → ${to}`,
@@ -219,12 +208,7 @@ export const zh: Texts = {
     clockFast: (id) => `让 ${id} 的时钟走快`,
     clockSlow: (id) => `让 ${id} 的时钟走慢`,
     clockTrue: (id) => `让 ${id} 的时钟恢复正常速度`,
-    heal: '排除所有故障',
-    partition: '网络分区…',
     inspect: (id) => `查看 ${id}`,
-    inspectMessage: '查看这条消息',
-    follow: (name) => `转到 ${name} 的终点`,
-    operate: '执行操作…',
     selectFirst: '请先选择一个节点：点击它，或者按 Tab 键移到节点上。',
     openFirst: '请先选择一个实验。',
   },

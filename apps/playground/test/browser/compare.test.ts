@@ -52,7 +52,7 @@ describe.skipIf(!findChromium())('a comparison', () => {
       await page.getByRole('heading', { name: `${side} · Node` }).waitFor()
     }
     await node('A').click({ button: 'right' })
-    await page.getByRole('menuitem', { name: /^Crash/ }).click()
+    await page.getByRole('menuitem', { name: /^Kill/ }).click()
     await page.getByText('This run is only for comparison').waitFor()
 
     await page.getByRole('button', { name: 'Swap A and B' }).click()

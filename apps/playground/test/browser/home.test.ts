@@ -16,7 +16,7 @@ describe.skipIf(!findChromium()).each([
 
   test('survives the crash of its leader, stores nothing, and stops when it is left', async () => {
     const { page, errors } = await playground.open('?lang=en', 390)
-    const leader = page.locator('.hero-node[data-is="leader"]')
+    const leader = page.locator('.hero-ring [data-role="leader"]')
     const crashed = await leader.locator('code').innerText()
     const stored = await page.evaluate('JSON.stringify(localStorage)')
     await leader.press('Enter')

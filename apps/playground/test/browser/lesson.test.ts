@@ -85,7 +85,7 @@ describe.skipIf(!findChromium()).each(speakers)('a reader in the language $langu
     await page.locator('[data-node="n3"][data-role="leader"]').waitFor()
     await page.locator('[data-node="n1"]').click({ button: 'right' })
     await page.getByRole('menuitem', { name: texts.do.crash('n1') }).click()
-    const crashed = page.locator('[data-node="n1"][data-state="down"]')
+    const crashed = page.locator('[data-node="n1"][data-status="down"]')
     await crashed.waitFor()
     await page.waitForURL(/#./)
     const at = await clock(page)

@@ -49,9 +49,9 @@ describe.skipIf(!findChromium())('the live run of a lesson', () => {
     // A bootstrap needs every node.
     await succeeds(page, line)
 
-    const victim = (state: string) => page.locator(`[data-node="${last}"][data-state="${state}"]`)
+    const victim = (state: string) => page.locator(`[data-node="${last}"][data-status="${state}"]`)
     await victim('up').click({ button: 'right' })
-    await page.getByRole('menuitem', { name: /^Crash / }).click()
+    await page.getByRole('menuitem', { name: /^Kill / }).click()
     await victim('down').waitFor()
 
     await succeeds(page, line)

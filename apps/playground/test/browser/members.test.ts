@@ -3,7 +3,7 @@ import { en } from '../../src/texts/en.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
 import { verdict } from './lab.ts'
 
-const leader = '[data-node][data-role="leader"][data-state="up"]'
+const leader = '[data-node][data-role="leader"][data-status="up"]'
 
 describe.skipIf(!findChromium())('the members of a live cluster', () => {
   let playground: Playground
@@ -30,7 +30,7 @@ describe.skipIf(!findChromium())('the members of a live cluster', () => {
     await page.keyboard.press('Enter')
     await page.getByRole('button', { name: 'Adding n4…' }).waitFor()
     await page.getByText('n4 runs, has caught up, and votes.').waitFor()
-    await newcomer.and(page.locator('[data-role="follower"][data-state="up"]')).waitFor()
+    await newcomer.and(page.locator('[data-role="follower"][data-status="up"]')).waitFor()
     expect(await newcomer.getAttribute('aria-label')).toMatch(/^n4, follower, term \d+$/)
     await page.getByRole('button', { name: 'Add n5' }).waitFor()
     expect(await add.and(page.locator(':focus')).count()).toBe(1)
@@ -39,7 +39,7 @@ describe.skipIf(!findChromium())('the members of a live cluster', () => {
     await page.keyboard.press('Enter')
     await page.getByRole('button', { name: en.inspector.faults }).focus()
     await page.keyboard.press('Enter')
-    for (const name of ['Crash n4: kill its process', 'Remove n4']) {
+    for (const name of ['Kill n4', 'Remove n4']) {
       await page.getByRole('menuitem', { name, exact: true }).focus()
       // The item keeps the focus while the cluster goes on.
       for (let steps = 0; steps < 5; steps++) {
@@ -55,8 +55,8 @@ describe.skipIf(!findChromium())('the members of a live cluster', () => {
     await page.getByRole('button', { name: 'Add n4' }).waitFor()
 
     await page.locator('[data-node="n2"]').click({ button: 'right' })
-    await page.getByRole('menuitem', { name: 'Crash n2' }).click()
-    await page.locator('[data-node="n2"][data-state="down"]').waitFor()
+    await page.getByRole('menuitem', { name: 'Kill n2' }).click()
+    await page.locator('[data-node="n2"][data-status="down"]').waitFor()
     await page.locator(leader).waitFor()
     await page.locator('[data-node="n3"]').click({ button: 'right' })
     await page.getByRole('menuitem', { name: 'Remove n3' }).click()

@@ -61,7 +61,7 @@ describe.skipIf(!findChromium())('the page', () => {
       site.url,
     )
     await page.goto(site.url)
-    await page.locator('.hero-node[data-is="leader"]').waitFor()
+    await page.locator('.hero-ring [data-role="leader"]').waitFor()
     await page.getByTestId('continue').waitFor()
     const scopes = [
       page.evaluate(leftovers),

@@ -10,7 +10,7 @@ import { traceHash, type, verdict } from './lab.ts'
 const [lab] = labs as [(typeof labs)[number]]
 const { experiments } = lab
 const experiment = experiments.find(({ id }) => id === 'raft-election')
-const leader = '[data-node][data-role="leader"][data-state="up"]'
+const leader = '[data-node][data-role="leader"][data-status="up"]'
 
 /** Steps forward through the run until an element is visible. */
 async function walkUntil(page: Page, selector: string): Promise<void> {
@@ -53,7 +53,7 @@ describe.skipIf(!findChromium())('the page', () => {
     const first = await crashLeader(page)
     await traceHash(page, before)
     await walkUntil(page, `${leader}:not([data-node="${first}"])`)
-    await page.locator(`[data-node="${first}"][data-state="down"]`).waitFor()
+    await page.locator(`[data-node="${first}"][data-status="down"]`).waitFor()
 
     await type(page, 'put browser 42')
     await page.getByTestId('console-output').getByText('put browser = 42').waitFor()
@@ -84,7 +84,7 @@ describe.skipIf(!findChromium())('the page', () => {
     await page.getByTestId('live-panel').waitFor()
     await page.locator(leader).waitFor()
     const first = await crashLeader(page, zh)
-    await page.locator(`[data-node="${first}"][data-state="down"]`).waitFor()
+    await page.locator(`[data-node="${first}"][data-status="down"]`).waitFor()
     await page.locator(`${leader}:not([data-node="${first}"])`).waitFor()
     await type(page, 'put browser 42')
     await page.getByTestId('console-output').getByText('put browser = 42').waitFor()

@@ -15,7 +15,7 @@ const workMs = 6_000
 
 /** Each picture by its file's name, with the way to it from the first page. */
 const pictures: Readonly<Record<string, (page: Page, lang: Language) => Promise<void>>> = {
-  map: (page) => page.locator('.hero-node[data-is="leader"]').waitFor(),
+  map: (page) => page.locator('.hero-ring [data-role="leader"]').waitFor(),
   playground: (page, lang) => showStep(page, { lang, experiment: 'lock-pause', step: '7' }),
   async shop(page) {
     await page.getByTestId('way-shop').click()
@@ -40,12 +40,12 @@ const pictures: Readonly<Record<string, (page: Page, lang: Language) => Promise<
     await page.getByRole('radio', { name: '5', exact: true }).click()
     await traceHash(page, before)
     await goLive(page)
-    const leader = page.locator('[data-node][data-role=leader][data-state=up]')
+    const leader = page.locator('[data-node][data-role=leader][data-status=up]')
     await leader.waitFor()
     await page.waitForTimeout(workMs)
     await leader.click({ button: 'right' })
     await page.getByRole('menuitem').first().click()
-    await page.locator('[data-node][data-state=down]').waitFor()
+    await page.locator('[data-node][data-status=down]').waitFor()
     await leader.waitFor()
     await page.waitForTimeout(workMs)
     // While the run plays, the table of logs is drawn less often than the stage.

@@ -121,7 +121,7 @@ describe.skipIf(!findChromium())('a stored lesson', () => {
     const slider = page.locator('.knob input').first()
     await page.locator('[data-participant]').first().click()
     await page
-      .getByRole('menuitem', { name: /^Crash/ })
+      .getByRole('menuitem', { name: /^Kill/ })
       .first()
       .click()
     await choice.click()

@@ -42,7 +42,7 @@ describe.skipIf(!findChromium())('the architecture of a composed lab', () => {
 
     await page.locator('[data-node=z1]').click()
     await page.getByRole('menuitem', { name: en.do.crash('z1'), exact: true }).click()
-    await page.locator('[data-node=z1][data-state=down]').waitFor()
+    await page.locator('[data-node=z1][data-status=down]').waitFor()
 
     // A node's inspector opens only on request. It has no list of faults, but opens the same menu.
     const inspector = page.getByRole('region', { name: en.inspector.title })
@@ -52,7 +52,7 @@ describe.skipIf(!findChromium())('the architecture of a composed lab', () => {
     await inspector.getByRole('button', { name: en.inspector.faults }).click()
     expect(await page.getByText(en.do.restart('z1'), { exact: true }).count()).toBe(1)
     await page.getByRole('menuitem', { name: en.do.restart('z1'), exact: true }).click()
-    await page.locator('[data-node=z1][data-state=up]').waitFor()
+    await page.locator('[data-node=z1][data-status=up]').waitFor()
     expect(errors).toEqual([])
   })
 

@@ -52,8 +52,8 @@ describe.skipIf(!findChromium())('on a touch screen of 390 px', () => {
     await page.getByRole('menu').waitFor({ state: 'detached' })
     expect(await page.getByTestId('place').textContent()).toMatch(/^Step 1 /)
     await page.touchscreen.tap(one.x, one.y)
-    await page.getByRole('menuitem', { name: 'Crash n2: kill its process', exact: true }).tap()
-    await node('n2').and(page.locator('[data-state=down]')).waitFor()
+    await page.getByRole('menuitem', { name: 'Kill n2', exact: true }).tap()
+    await node('n2').and(page.locator('[data-status=down]')).waitFor()
     await page.close()
   })
 

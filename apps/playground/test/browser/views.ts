@@ -33,7 +33,7 @@ const startsLive = async (page: Page): Promise<void> => {
 
 /** The main views of the page. */
 export const views: readonly PageView[] = [
-  { name: 'home', query: '', shows: '.hero-node[data-is="leader"]' },
+  { name: 'home', query: '', shows: '.hero-ring [data-role="leader"]' },
   { name: 'map', query: 'tab=map', shows: '[data-area]' },
   {
     name: 'quiz',

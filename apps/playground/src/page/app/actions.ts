@@ -2,6 +2,7 @@ import type { Fault, NodeId } from '@lockstep/process'
 import type { Run } from '../run/run.ts'
 import { texts } from '../texts.ts'
 import { participantName } from '../translate-run.ts'
+import { repairsOf } from './repairs.ts'
 
 /** A menu action that injects faults into the run. */
 export interface Action {
@@ -20,31 +21,59 @@ function action(title: string, ...faults: Fault[]): Action {
   return { title, faults }
 }
 
-/** Kills a process, or loses its machine. A live cluster has only one machine. */
-export function crashActions(
-  run: Run,
-  node: string,
-  kill: string,
-  powerOff: string,
-): readonly Action[] {
-  const killed = action(kill, { do: 'crash', node, silent: false })
-  if (run.header.world === 'live') return [killed]
-  return [killed, action(powerOff, { do: 'crash', node, silent: true })]
+/** What a click on a participant offers first, by its verb. */
+export interface MainAction extends Action {
+  readonly verb: 'kill' | 'restart' | 'pause' | 'resume' | 'isolate' | 'rejoin'
 }
 
-/** The actions on a client, which has no disk and no graceful shutdown. */
-export function clientActions(run: Run, id: NodeId, row: number): readonly Action[] {
+/** Kill, Pause and Isolate, or their repairs. */
+export function mainActions(run: Run, node: NodeId, row: number): readonly MainAction[] {
   const labels = texts.do
-  const name = participantName(run, id)
-  const status = run.statusAt(id, row)
-  if (status === 'down') return [action(labels.restart(name), { do: 'restart', node: id })]
+  const name = participantName(run, node)
+  const status = run.statusAt(node, row)
+  const main = (verb: MainAction['verb'], title: string, ...faults: readonly Fault[]) => ({ verb, title, faults })
+  const reach = isIsolated(run, node, row)
+    ? main('rejoin', labels.rejoin(name), ...repairsOf(run, row, [node]))
+    : main('isolate', labels.isolate(name), { do: 'isolate', node })
+  if (status === 'down') return [main('restart', labels.restart(name), { do: 'restart', node }), reach]
   return [
+    main('kill', labels.crash(name), { do: 'crash', node, silent: false }),
     status === 'paused'
-      ? action(labels.resume(name), { do: 'resume', node: id })
-      : action(labels.pause(name), { do: 'pause', node: id }),
-    ...crashActions(run, id, labels.crash(name), labels.powerOff(name)),
-    ...clockActions(run, id),
+      ? main('resume', labels.resume(name), { do: 'resume', node })
+      : main('pause', labels.pause(name), { do: 'pause', node }),
+    reach,
   ]
+}
+
+/** The other actions on a participant. A client has no disk and no graceful shutdown. */
+export function otherActions(run: Run, node: NodeId, row: number): readonly Action[] {
+  const labels = texts.do
+  const name = participantName(run, node)
+  const status = run.statusAt(node, row)
+  const [isServer, isSimulated] = [!run.isClient(node), run.header.world === 'simulated']
+  const mends = isIsolated(run, node, row) ? [] : repairsOf(run, row, [node])
+  const restart: Fault = { do: 'restart', node }
+  const offers =
+    status === 'down'
+      ? [
+          isServer && action(labels.restartWiped(name), { ...restart, wipe: true }),
+          isServer && isSimulated && action(labels.restartForeign(name), { do: 'swap-disk', node }, restart),
+        ]
+      : [
+          // A live cluster has only one machine.
+          isSimulated && action(labels.powerOff(name), { do: 'crash', node, silent: true }),
+          isServer && status === 'up' && action(labels.stop(name), { do: 'stop', node }),
+          isServer && stallAction(run, node, row),
+          isServer && isSimulated && throttleAction(run, node, row),
+          ...clockActions(run, node),
+        ]
+  return [...offers, mends.length > 0 && action(labels.rejoin(name), ...mends)].filter((one) => one !== false)
+}
+
+/** Whether a participant has cut links, and reaches no node. */
+function isIsolated(run: Run, id: NodeId, row: number): boolean {
+  const isCut = (other: NodeId): boolean => other === id || run.states.link(id, other, row).cut
+  return run.nodesAt(row).every(isCut) && repairsOf(run, row, [id]).length > 0
 }
 
 function clockActions(run: Run, id: NodeId): readonly Action[] {
@@ -59,46 +88,12 @@ function clockActions(run: Run, id: NodeId): readonly Action[] {
   ]
 }
 
-/** The actions on a node. The most common ones come first. */
-export function nodeActions(run: Run, id: NodeId, row: number): readonly Action[] {
-  // A node stays selected when the cursor moves to before it joined, or to after it left.
-  if (!run.nodesAt(row).includes(id)) return []
+function stallAction(run: Run, id: NodeId, row: number): Action {
   const labels = texts.do
   const name = participantName(run, id)
-  const status = run.statusAt(id, row)
-  const isSimulated = run.header.world === 'simulated'
-  if (status === 'down') {
-    return [
-      action(labels.restart(name), { do: 'restart', node: id }),
-      action(labels.restartWiped(name), { do: 'restart', node: id, wipe: true }),
-      ...(isSimulated
-        ? [
-            action(
-              labels.restartForeign(name),
-              { do: 'swap-disk', node: id },
-              { do: 'restart', node: id },
-            ),
-          ]
-        : []),
-    ]
-  }
-  const cut = cutLinksOf(run, id, row)
-  return [
-    ...crashActions(run, id, labels.crash(name), labels.powerOff(name)),
-    status === 'paused' ? undefined : action(labels.stop(name), { do: 'stop', node: id }),
-    status === 'paused'
-      ? action(labels.resume(name), { do: 'resume', node: id })
-      : action(labels.pause(name), { do: 'pause', node: id }),
-    cut.length < 2 * (run.nodesAt(row).length - 1)
-      ? action(labels.isolate(name), { do: 'isolate', node: id })
-      : undefined,
-    cut.length > 0 ? action(labels.rejoin(name), ...cut) : undefined,
-    (run.states.stalls.after(id, row) ?? 0) > 0
-      ? action(labels.unstall(name), { do: 'stall', node: id, by: 0 })
-      : action(labels.stall(name, stallMs), { do: 'stall', node: id, by: stallMs }),
-    ...clockActions(run, id),
-    isSimulated ? throttleAction(run, id, row) : undefined,
-  ].filter((each) => each !== undefined)
+  return (run.states.stalls.after(id, row) ?? 0) > 0
+    ? action(labels.unstall(name), { do: 'stall', node: id, by: 0 })
+    : action(labels.stall(name, stallMs), { do: 'stall', node: id, by: stallMs })
 }
 
 function throttleAction(run: Run, id: NodeId, row: number): Action {
@@ -107,17 +102,6 @@ function throttleAction(run: Run, id: NodeId, row: number): Action {
   return (run.states.throttles.after(id, row) ?? 0) > 0
     ? action(labels.unthrottle(name), { do: 'throttle', node: id, by: 0 })
     : action(labels.throttle(name, throttleMs), { do: 'throttle', node: id, by: throttleMs })
-}
-
-/** The faults that heal every cut link of a node. */
-function cutLinksOf(run: Run, id: NodeId, row: number): readonly Fault[] {
-  const faults: Fault[] = []
-  for (const other of [...run.nodesAt(row), ...run.header.clients]) {
-    if (other === id) continue
-    if (run.states.link(id, other, row).cut) faults.push({ do: 'mend', from: id, to: other })
-    if (run.states.link(other, id, row).cut) faults.push({ do: 'mend', from: other, to: id })
-  }
-  return faults
 }
 
 /** The actions on the link from one node to another. */

@@ -1,5 +1,6 @@
 import { playsRecordings } from './address.ts'
 import { texts } from '../texts.ts'
+import { act, currentParticipant } from './acting.ts'
 import type { App } from './context.ts'
 import { openConsole, openLessonSearch, openRules, openSearch } from './focus.ts'
 import { bookmarkRun } from './branches.ts'
@@ -114,13 +115,10 @@ function pageRows({ view }: App): readonly Row[] {
 }
 
 function crashSelected({ model }: App): void {
-  const run = model.run()
-  const selection = model.selection()
-  const isParticipant = selection?.kind === 'node' || selection?.kind === 'client'
-  if (run === undefined || !isParticipant) model.notices.show(texts.do.selectFirst)
+  const node = currentParticipant(model)
+  if (node === undefined) model.notices.show(texts.do.selectFirst)
   else {
-    const isDown = run.statusAt(selection.id, model.player.moment.row) === 'down'
-    const node = selection.id
-    void model.fault(isDown ? { do: 'restart', node } : { do: 'crash', node, silent: false })
+    const isDown = model.run()?.statusAt(node, model.player.moment.row) === 'down'
+    act(model, isDown ? { do: 'restart', node } : { do: 'crash', node, silent: false })
   }
 }

@@ -2,7 +2,7 @@ import type { Run } from '../run/run.ts'
 import { siteActions } from '../stage/sites/actions.ts'
 import { sitesAt } from '../stage/sites/state.ts'
 import { texts } from '../texts.ts'
-import { type Action, holdActions, nodeActions } from '../app/actions.ts'
+import { type Action, holdActions, mainActions, otherActions } from '../app/actions.ts'
 import { homeAddress, playsRecordings } from '../app/address.ts'
 import { type Command, group, keyCommands, type Row } from '../app/commands.ts'
 import type { App } from '../app/context.ts'
@@ -62,7 +62,7 @@ function actionsAt(run: Run, row: number): readonly Action[] {
   const sites = sitesAt(run, row)
   return [
     ...sites.flatMap((site) => siteActions(run, row, site, sites)),
-    ...run.nodesAt(row).flatMap((id) => nodeActions(run, id, row)),
+    ...run.nodesAt(row).flatMap((id) => [...mainActions(run, id, row), ...otherActions(run, id, row)]),
     ...releases,
   ]
 }

@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/process'
 import { createSignal, For, type JSX, Show } from 'solid-js'
+import { act, currentParticipant } from '../app/acting.ts'
 import { useApp } from '../app/context.ts'
 import { labOf } from '../app/lab.ts'
 import type { Model } from '../app/model.ts'
@@ -52,7 +53,7 @@ export function Partition(): JSX.Element {
           autofocus
           disabled={!isReady()}
           onClick={() => {
-            void model.fault({ do: 'partition', groups: [left(), right()] })
+            act(model, { do: 'partition', groups: [left(), right()] })
             close()
           }}
         >
@@ -63,14 +64,13 @@ export function Partition(): JSX.Element {
   )
 }
 
-/** A minority with the selected node, or else with a node that has a role. */
+/** A minority with the current node, or else with a node that has a role. */
 function smallSide(model: Model, nodes: readonly NodeId[]): readonly NodeId[] {
   const run = model.run()
   const { row } = model.player.moment
-  const selection = model.selection()
   const roles = labOf(model)?.roles ?? []
   const holder = nodes.find((id) => roles.includes(run?.summaries.after(id, row)?.role ?? ''))
-  const first = selection?.kind === 'node' ? selection.id : holder
+  const first = currentParticipant(model) ?? holder
   const start = Math.max(0, nodes.indexOf(first ?? ''))
   const count = Math.max(1, Math.floor((nodes.length - 1) / 2))
   return Array.from({ length: count }, (_, i) => nodes[(start + i) % nodes.length] ?? '')

@@ -35,6 +35,25 @@ function doubleTapGuard(at: PositionedMenu): (run: () => void) => (event: MouseE
     }
 }
 
+const arrows: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }
+
+/** The arrows move between the items of a menu, and Escape and Tab close it. */
+export function onMenuKey(
+  event: KeyboardEvent & { readonly currentTarget: HTMLElement },
+  close: () => void,
+): void {
+  event.stopPropagation()
+  const by = arrows[event.key]
+  if (event.key === 'Escape' || event.key === 'Tab') close()
+  else if (by === undefined) return
+  else {
+    const items = [...event.currentTarget.querySelectorAll<HTMLElement>('[role=menuitem]')]
+    const now = items.indexOf(document.activeElement as HTMLElement)
+    items.at((now + by) % items.length)?.focus()
+  }
+  event.preventDefault()
+}
+
 /** A menu with arrow keys. It closes after Escape, a choice, or a click elsewhere. */
 export function Menu(props: { at: PositionedMenu; close: () => void }): JSX.Element {
   let list!: HTMLDivElement
@@ -45,11 +64,6 @@ export function Menu(props: { at: PositionedMenu; close: () => void }): JSX.Elem
     if (before instanceof HTMLElement) before.focus({ preventScroll: true })
   }
   const unlessSecondTap = doubleTapGuard(props.at)
-  const focusItem = (by: number): void => {
-    const items = [...list.querySelectorAll<HTMLElement>('[role=menuitem]')]
-    const now = items.indexOf(document.activeElement as HTMLElement)
-    items.at((now + by + items.length) % items.length)?.focus()
-  }
   onMount(() => {
     const { width, height } = list.getBoundingClientRect()
     setPosition({
@@ -58,14 +72,6 @@ export function Menu(props: { at: PositionedMenu; close: () => void }): JSX.Elem
     })
     list.querySelector<HTMLElement>('[role=menuitem]')?.focus({ preventScroll: true })
   })
-  const onKeyDown = (event: KeyboardEvent): void => {
-    event.stopPropagation()
-    if (event.key === 'Escape' || event.key === 'Tab') close()
-    else if (event.key === 'ArrowDown') focusItem(1)
-    else if (event.key === 'ArrowUp') focusItem(-1)
-    else return
-    event.preventDefault()
-  }
   return (
     <Portal>
       <Backdrop close={close} onTap={unlessSecondTap(close)} />
@@ -78,7 +84,7 @@ export function Menu(props: { at: PositionedMenu; close: () => void }): JSX.Elem
         ref={(element) => {
           list = element
         }}
-        onKeyDown={onKeyDown}
+        onKeyDown={(event) => onMenuKey(event, close)}
         onContextMenu={(event) => event.preventDefault()}
       >
         <div class="menu-label">{props.at.label}</div>

@@ -17,6 +17,7 @@ import { useApp } from '../app/context.ts'
 import { stepsBefore } from '../guide/outcomes.ts'
 import { download } from '../parts/download.tsx'
 import type { Run } from '../run/run.ts'
+import { ParticipantClicks } from '../stage/participant-clicks.tsx'
 import { translateFact } from '../translate-run.ts'
 import { texts } from '../texts.ts'
 import { systemParts } from './downloads.ts'
@@ -85,6 +86,7 @@ export function Pictures(props: { run: Run; code?: Component | undefined }): JSX
       >
         {(shown) => <GroupPictures setup={setup()} group={shown()} close={close} />}
       </Show>
+      <ParticipantClicks within={() => frame} />
       <Show when={view.screen() !== 'lab' && !hasPoint() && setup().findings.find(isPlayed)}>
         {(finding) => <p class="finding">{translateFact(run(), finding())}</p>}
       </Show>

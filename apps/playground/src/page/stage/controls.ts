@@ -1,6 +1,5 @@
-/** What the cluster view needs only once somebody points at it, or outside of lessons. */
-export { describe } from './describe.ts'
-export { Members } from './members.tsx'
-export { menuFor } from './menu-for.ts'
-export { RegionButton } from './region-button.tsx'
-export { Tooltip } from './tooltip.tsx'
+/** What a picture needs only once somebody acts on it. */
+import '../styles/actions.css'
+
+export { HealButton } from './heal-button.tsx'
+export { Popover } from './popover.tsx'

@@ -1,6 +1,27 @@
 import type { GlyphShape } from '@lockstep/sim'
 
-/** Adds the outline of a message's glyph to the path; `heading` says where it points. */
+type Corners = readonly (readonly [x: number, y: number])[]
+
+/** The corners of a glyph that points to the right, or the radius of a round one, for a size of 1. */
+const outlines: Readonly<Record<GlyphShape, Corners | number>> = {
+  triangle: [[1.25, 0], [-0.9, 1.05], [-0.9, -1.05]],
+  square: [[0.85, 0.85], [-0.85, 0.85], [-0.85, -0.85], [0.85, -0.85]],
+  diamond: [[1.3, 0], [0, 1.05], [-1.3, 0], [0, -1.05]],
+  chevron: [[1.15, 0], [-0.35, 1.1], [-1.1, 1.1], [0.3, 0], [-1.1, -1.1], [-0.35, -1.1]],
+  dot: 0.6,
+  disc: 0.9,
+}
+
+/** The SVG path of a message's glyph around the origin. */
+export function glyphPath(shape: GlyphShape, size: number): string {
+  const outline = outlines[shape]
+  if (typeof outline !== 'number')
+    return `M${outline.map(([x, y]) => `${x * size} ${y * size}`).join('L')}Z`
+  const r = outline * size
+  return `M${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`
+}
+
+/** Adds the outline of a message's glyph to the path of a canvas. `heading` says where it points, in radians. */
 export function traceGlyph(
   context: CanvasRenderingContext2D | Path2D,
   shape: GlyphShape,
@@ -9,77 +30,14 @@ export function traceGlyph(
   heading: number,
   size: number,
 ): void {
-  switch (shape) {
-    case 'triangle':
-      polygon(context, x, y, heading, triangle, size * 1.25)
-      break
-    case 'square':
-      polygon(context, x, y, heading, square, size)
-      break
-    case 'diamond':
-      polygon(context, x, y, heading, diamond, size * 1.3)
-      break
-    case 'chevron':
-      polygon(context, x, y, heading, chevron, size * 1.15)
-      break
-    case 'dot':
-      disc(context, x, y, size * 0.68)
-      break
-    case 'disc':
-      disc(context, x, y, size * 0.9)
-      break
+  const outline = outlines[shape]
+  if (typeof outline === 'number') {
+    context.moveTo(x + outline * size, y)
+    context.arc(x, y, outline * size, 0, 2 * Math.PI)
+    return
   }
-}
-
-type Corners = readonly (readonly [x: number, y: number])[]
-
-const triangle: Corners = [
-  [1, 0],
-  [-0.7, 0.85],
-  [-0.7, -0.85],
-]
-const square: Corners = [
-  [0.85, 0.85],
-  [-0.85, 0.85],
-  [-0.85, -0.85],
-  [0.85, -0.85],
-]
-const diamond: Corners = [
-  [1, 0],
-  [0, 0.8],
-  [-1, 0],
-  [0, -0.8],
-]
-const chevron: Corners = [
-  [1, 0],
-  [-0.3, 0.95],
-  [-0.95, 0.95],
-  [0.25, 0],
-  [-0.95, -0.95],
-  [-0.3, -0.95],
-]
-
-function disc(context: CanvasRenderingContext2D | Path2D, x: number, y: number, r: number): void {
-  context.moveTo(x + r, y)
-  context.arc(x, y, r, 0, 2 * Math.PI)
-}
-
-function polygon(
-  context: CanvasRenderingContext2D | Path2D,
-  x: number,
-  y: number,
-  heading: number,
-  corners: Corners,
-  size: number,
-): void {
-  const cos = Math.cos(heading) * size
-  const sin = Math.sin(heading) * size
+  const [cos, sin] = [Math.cos(heading) * size, Math.sin(heading) * size]
   // Close the polygon by hand: `closePath` slows down with every shape in the path.
-  for (let i = 0; i <= corners.length; i++) {
-    const [u, v] = corners[i % corners.length] as Corners[number]
-    const px = x + u * cos - v * sin
-    const py = y + u * sin + v * cos
-    if (i === 0) context.moveTo(px, py)
-    else context.lineTo(px, py)
-  }
+  for (const [i, [u, v]] of [...outline, ...outline.slice(0, 1)].entries())
+    context[i === 0 ? 'moveTo' : 'lineTo'](x + u * cos - v * sin, y + u * sin + v * cos)
 }

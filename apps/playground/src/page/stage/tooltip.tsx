@@ -1,5 +1,5 @@
 import { For, type JSX } from 'solid-js'
-import type { Point } from './geometry.ts'
+import type { Point, Rect } from './geometry.ts'
 
 /** The content of a tooltip: a heading and a few lines. */
 export interface Tip {
@@ -36,4 +36,10 @@ export function Tooltip(props: { tooltip: PositionedTip }): JSX.Element {
       <For each={props.tooltip.tip.lines}>{(line) => <span>{line}</span>}</For>
     </div>
   )
+}
+
+/** An event's position relative to its current target, and that element's size. */
+export function pointerPosition(event: MouseEvent): Rect {
+  const { left, top, width, height } = (event.currentTarget as HTMLElement).getBoundingClientRect()
+  return { x: event.clientX - left, y: event.clientY - top, width, height }
 }

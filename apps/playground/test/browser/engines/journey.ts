@@ -59,9 +59,9 @@ export async function takeJourney(tab: Tab, site: string): Promise<void> {
   // The nodes move when the lesson's code arrives beside them.
   await seen(tab, 'body', 'n3 is here')
   await click(tab, '[data-node=n3][data-role=leader]', 'right')
-  await seen(tab, '[role=menuitem]:first-of-type', 'Crash n3')
+  await seen(tab, '[role=menuitem]:first-of-type', 'Kill n3')
   await click(tab, '[role=menuitem]:first-of-type')
-  await seen(tab, '[data-node=n3][data-state=down]')
+  await seen(tab, '[data-node=n3][data-status=down]')
 
   const shop = labNamed('shop')
   const parts = { ids: 'uuid', stock: 'conditional', lock: 'none', tx: 'none' }

@@ -70,14 +70,14 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
     const victim = (await leader.getAttribute('data-node')) ?? ''
     await leader.click()
     await guest
-      .getByRole('menuitem', { name: /^Crash / })
+      .getByRole('menuitem', { name: /^Kill / })
       .first()
       .click()
 
     const deeds = viewer.getByTestId('live-actions').getByRole('button', { name: '<b>张三 #1' })
     await deeds.filter({ hasText: 'buyer 1 buys' }).waitFor()
     await deeds.filter({ hasText: 'is killed' }).waitFor()
-    await viewer.locator(`[data-node=${victim}][data-state=down]`).waitFor()
+    await viewer.locator(`[data-node=${victim}][data-status=down]`).waitFor()
     await type(viewer, 'buy 2')
     await viewer.getByText('This link is only for watching.').waitFor()
     expect(await guest.getByTestId('conclude').count()).toBe(0)

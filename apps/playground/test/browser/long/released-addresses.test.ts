@@ -17,7 +17,7 @@ const variation = JSON.stringify({
 const watches = encodeURIComponent(JSON.stringify([['nodes.n1.term', false]]))
 
 const election = '.run-name:has-text("Leader election: the first term")'
-const n2IsDown = ['[data-node=n2][data-state=down]', '[data-node=n5]']
+const n2IsDown = ['[data-node=n2][data-status=down]', '[data-node=n5]']
 const tool = (name: string) => `[data-testid=tool-${name}][aria-pressed=true]`
 const system = (lab: string) => `.system option[value=${lab}]:checked`
 

@@ -31,7 +31,7 @@ export function NodeInspector(props: { id: NodeId }): JSX.Element {
         </Show>
         <span class="meta">{texts.stage.state[appearance()?.status ?? 'down']}</span>
       </p>
-      <FaultsButton target={{ kind: 'node', id: props.id }} />
+      <FaultsButton id={props.id} />
       <Show when={views.problem()}>
         {(why) => <p class="problem">{texts.inspector.viewFailed(why())}</p>}
       </Show>

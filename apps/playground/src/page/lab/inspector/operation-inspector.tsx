@@ -93,7 +93,7 @@ export function ClientInspector(props: { id: NodeId }): JSX.Element {
       <p class="lead">
         <code>{props.id}</code>
       </p>
-      <FaultsButton target={{ kind: 'client', id: props.id }} />
+      <FaultsButton id={props.id} />
       <OperationList operations={operations()} />
     </>
   )

@@ -2,10 +2,8 @@ import type { GroupOutline } from '@lockstep/sim'
 import { createMemo, createSignal, Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
 import { ChevronRight } from '../../parts/icons.tsx'
-import { Menu, type PositionedMenu } from '../../parts/menu.tsx'
 import { nodeLabelOf } from '../../stage/accessible-name.ts'
 import { epochVariable } from '../../stage/canvas-theme.ts'
-import { loadMenu } from '../../stage/load-controls.ts'
 import { texts } from '../../texts.ts'
 import { speakerOf } from '../../translate-run.ts'
 import { type PictureInput, subjectMark } from '../picture-input.ts'
@@ -91,16 +89,6 @@ export function Rows(props: { rows: readonly HeldRow[]; fallback: string }): JSX
 /** A click opens the node's menu. In the Lab it selects nothing, because the inspector would move the picture. */
 function SmallNode(props: { member: Member }): JSX.Element {
   const { model, view, guide } = useApp()
-  const [menu, setMenu] = createSignal<PositionedMenu>()
-  const act = (event: MouseEvent & { readonly currentTarget: HTMLElement }): void => {
-    event.preventDefault()
-    const target = { kind: 'node', id: props.member.id } as const
-    if (view.screen() !== 'lab') model.select(target)
-    const { left: x, bottom: y } = event.currentTarget.getBoundingClientRect()
-    void loadMenu(model, view, target).then((offer) =>
-      setMenu(offer && { ...offer, x, y, openedBy: event }),
-    )
-  }
   const description = (): string =>
     nodeLabelOf(props.member) + (props.member.isCutOff ? ` · ${texts.pictures.cutOff}` : '')
   const isSelected = (): boolean => {
@@ -119,7 +107,7 @@ function SmallNode(props: { member: Member }): JSX.Element {
           highlighted: view.screen() === 'lesson' && guide.targets().includes(props.member.id),
           'cut-off': props.member.isCutOff,
         }}
-        data-node={props.member.id}
+        data-participant={props.member.id}
         data-role={props.member.summary?.role ?? ''}
         data-state={props.member.status}
         data-shape={props.member.summary?.shape}
@@ -127,12 +115,9 @@ function SmallNode(props: { member: Member }): JSX.Element {
         aria-label={description()}
         aria-haspopup="menu"
         title={description()}
-        onClick={act}
-        onContextMenu={act}
       >
         {props.member.label}
       </button>
-      <Show when={menu()}>{(at) => <Menu at={at()} close={() => setMenu(undefined)} />}</Show>
     </>
   )
 }

@@ -1,6 +1,6 @@
 import type { Fault } from '@lockstep/process'
 import { siteTarget } from '@lockstep/sim/internal'
-import { type Action, crashActions } from '../../app/actions.ts'
+import type { Action } from '../../app/actions.ts'
 import type { Run } from '../../run/run.ts'
 import { texts } from '../../texts.ts'
 import { extentOf, linksBetween, outerLinks, type Site } from './state.ts'
@@ -23,8 +23,11 @@ export function siteActions(
     .filter((other) => extentOf(run, row, linksBetween(site, other), 'cut') !== 'none')
     .map((other) => onLinks('mend', site, other))
   const actions: Action[] = []
-  if (down.length < site.nodes.length)
-    actions.push(...crashActions(run, node, labels.crash(name), labels.powerOff(name)))
+  if (down.length < site.nodes.length) {
+    actions.push({ title: labels.crash(name), faults: [{ do: 'crash', node, silent: false }] })
+    if (run.header.world === 'simulated')
+      actions.push({ title: labels.powerOff(name), faults: [{ do: 'crash', node, silent: true }] })
+  }
   if (down.length > 0)
     actions.push({ title: labels.restart(name), faults: [{ do: 'restart', node }] })
   if (outer.length > 0 && extentOf(run, row, outer, 'cut') !== 'all')

@@ -1,7 +1,6 @@
 import type { SiteLink } from '@lockstep/sim'
 import { connects } from '@lockstep/sim/internal'
 import type { Run } from '../../run/run.ts'
-import type { Tip } from '../tooltip.tsx'
 import { extentOf, isCutOff, isDown, linksBetween, type Site } from './state.ts'
 import { siteTexts } from './texts.ts'
 
@@ -18,12 +17,12 @@ export function faultBetween(run: Run, row: number, a: Site, b: Site): string {
 }
 
 /** The scenario's link between two sites, or within one. */
-export function linkBetween(run: Run, a: Site, b: Site): SiteLink | undefined {
+function linkBetween(run: Run, a: Site, b: Site): SiteLink | undefined {
   return run.header.scenario.links?.find((link) => connects(link, a.name, b.name))
 }
 
 /** The delay and the loss of a link, in a few words each. */
-export function figuresOf(link: SiteLink | undefined): { delay: string; loss: string } {
+function figuresOf(link: SiteLink | undefined): { delay: string; loss: string } {
   const labels = siteTexts
   return {
     delay: link === undefined ? labels.noDelay : labels.delay(link.delayMs),
@@ -32,7 +31,7 @@ export function figuresOf(link: SiteLink | undefined): { delay: string; loss: st
 }
 
 /** A site's state, its size, and its links to all others. */
-export function describeSite(run: Run, row: number, site: Site, sites: readonly Site[]): Tip {
+export function describeSite(run: Run, row: number, site: Site, sites: readonly Site[]): string {
   const labels = siteTexts
   const links = sites.flatMap((other) => {
     const link = linkBetween(run, site, other)
@@ -41,18 +40,30 @@ export function describeSite(run: Run, row: number, site: Site, sites: readonly 
     return other === site ? labels.inside(figures) : labels.to(other.name, figures)
   })
   const size = labels.size(site.nodes.length, site.clients.length)
-  return {
-    heading: labels.heading(site.name),
-    lines: [outageOf(run, row, site, sites), size, ...links].filter(Boolean),
-  }
+  return [labels.heading(site.name), outageOf(run, row, site, sites), size, ...links].filter(Boolean).join(', ')
 }
 
-export function describeSiteLink(run: Run, row: number, a: Site, b: Site): Tip {
+export function describeSiteLink(run: Run, row: number, a: Site, b: Site): string {
   const link = linkBetween(run, a, b)
   const { delay, loss } = figuresOf(link)
   const oneWay = link === undefined ? delay : siteTexts.oneWay(delay)
-  return {
-    heading: `${a.name} ↔ ${b.name}`,
-    lines: [faultBetween(run, row, a, b), oneWay, loss].filter(Boolean),
-  }
+  return [`${a.name} ↔ ${b.name}`, faultBetween(run, row, a, b), oneWay, loss].filter(Boolean).join(', ')
+}
+
+/** The few words beside a site's name: its outage, or else its clients and its inner delay. */
+export function noteOn(run: Run, row: number, site: Site, sites: readonly Site[]): string {
+  const { nodes, clients } = site
+  if (nodes.length + clients.length === 0) return siteTexts.empty
+  const inside = linkBetween(run, site, site)
+  const notes = [
+    clients.length > 0 && siteTexts.clients(clients.length),
+    inside && siteTexts.inside(figuresOf(inside).delay),
+  ]
+  return outageOf(run, row, site, sites) || notes.filter(Boolean).join(' · ')
+}
+
+/** The few words on the line between two sites: its delay, and its fault or else its loss. */
+export function noteBetween(run: Run, row: number, a: Site, b: Site): string {
+  const { delay, loss } = figuresOf(linkBetween(run, a, b))
+  return [delay, faultBetween(run, row, a, b) || loss].filter(Boolean).join(' · ')
 }

@@ -1,13 +1,13 @@
 /** Arranges a box for each site, and the links between the boxes. */
-import type { Layout, Point, Rect, Space } from '../geometry.ts'
-import { fits, type Group, type NodeStyle, pack, type Packed } from './pack.ts'
+import { inset, type Point, type Rect, type Size } from '../geometry.ts'
+import type { Layout, Participants } from '../layout.ts'
+import { hasRoom, type NodeStyle, pack } from './pack.ts'
 
 /** The box of a site. */
 export interface SiteBox {
   readonly area: Rect
   /** Its name and its state, side by side or in two lines. */
   readonly head: Rect
-  readonly caption: Rect | undefined
 }
 
 /** The line between two boxes, which it names by their index. */
@@ -24,8 +24,8 @@ export interface SiteLayout extends Layout {
   readonly footer: Rect | undefined
 }
 
-export const headLinePx = 16
-export const lanePx = 17
+const headLinePx = 16
+const lanePx = 17
 /** More sites than this take several rows. */
 const linedMax = 4
 const marginPx = 8
@@ -39,11 +39,11 @@ const boxWidthPx = 104
 
 /** From the most to the least legible. */
 const styles: readonly NodeStyle[] = [
-  ...stylesFrom(42, 26, { isCompact: false, isRing: true }),
-  ...stylesFrom(30, 18, { isCompact: true, isRing: true }),
-  ...stylesFrom(30, 10, { isCompact: true, isRing: false }),
+  ...stylesFrom(44, 36, { cells: 2, isRing: true }),
+  ...stylesFrom(40, 22, { cells: 0, isRing: true }),
+  ...stylesFrom(30, 10, { cells: 0, isRing: false }),
 ]
-const smallest: NodeStyle = { radius: 8, isCompact: true, isRing: false }
+const smallest: NodeStyle = { radius: 8, cells: 0, isRing: false }
 
 function stylesFrom(largest: number, least: number, rest: Omit<NodeStyle, 'radius'>): NodeStyle[] {
   return Array.from({ length: (largest - least) / 2 + 1 }, (_, i) => ({
@@ -52,20 +52,9 @@ function stylesFrom(largest: number, least: number, rest: Omit<NodeStyle, 'radiu
   }))
 }
 
-/** The layout of participants who have no room on a ring: one box without a frame. */
-export function layOutPacked(
-  { width, height, top }: Space,
-  group: Group,
-): Layout & Pick<SiteBox, 'caption'> {
-  const area = inset({ x: 0, y: top, width, height: height - top }, marginPx)
-  const style = styles.find((one) => fits(group, area, one)) ?? smallest
-  const packed = pack(group, area, style)
-  return { ...layoutOf(width, height, style, [packed]), caption: packed.caption }
-}
-
 /** Places the sites in their order. All nodes have one size, and a box is as wide as its site needs. */
-export function layOutSites({ width, height, top }: Space, sites: readonly Group[]): SiteLayout {
-  const canvas = inset({ x: 0, y: top, width, height: height - top }, marginPx)
+export function layOutSites({ width, height }: Size, sites: readonly Participants[]): SiteLayout {
+  const canvas = inset({ x: 0, y: 0, width, height }, marginPx)
   const isLined = sites.length <= linedMax
   const gap = isLined && width / sites.length >= wideGapsFromPx ? wideGapPx : closeGapPx
   const pairs = isLined ? pairsOf(sites.length, gap === wideGapPx) : []
@@ -75,8 +64,8 @@ export function layOutSites({ width, height, top }: Space, sites: readonly Group
   const rowHeight = (canvas.height - lanes * lanePx - (rows.length - 1) * gap) / rows.length
   const headPx = 8 + headLinePx * (width / (rows[0]?.length ?? 1) >= oneLineHeadFromPx ? 1 : 2)
   const inner = rowHeight - headPx - paddingPx
-  const roomIn = (row: readonly Group[]): number => canvas.width - gap * (row.length - 1)
-  const widthsOf = (row: readonly Group[], style: NodeStyle): readonly number[] =>
+  const roomIn = (row: readonly Participants[]): number => canvas.width - gap * (row.length - 1)
+  const widthsOf = (row: readonly Participants[], style: NodeStyle): readonly number[] =>
     row.map((site) => widthFor(site, inner, style, roomIn(row) / row.length, roomIn(row)))
   const style =
     styles.find((one) => rows.every((row) => sum(widthsOf(row, one)) <= roomIn(row))) ?? smallest
@@ -93,39 +82,25 @@ export function layOutSites({ width, height, top }: Space, sites: readonly Group
   })
   const footer = { ...canvas, y: canvas.y + canvas.height - lanePx + 4, height: lanePx }
   return {
-    ...layoutOf(width, height, style, placed),
-    boxes: placed.map(({ area, head, caption }) => ({ area, head, caption })),
+    ...style,
+    nodes: new Map(placed.flatMap(({ nodes }) => [...nodes])),
+    clients: new Map(placed.flatMap(({ clients }) => [...clients])),
+    boxes: placed.map(({ area, head }) => ({ area, head })),
     lines: pairs.flatMap((pair) => lineOf(pair, placed)),
     footer: isLined ? undefined : footer,
   }
 }
 
-function layoutOf(
-  width: number,
-  height: number,
-  { radius, isCompact }: NodeStyle,
-  packed: readonly Packed[],
-): Layout {
-  return {
-    width,
-    height,
-    nodeRadius: radius,
-    isCompact,
-    nodes: new Map(packed.flatMap(({ nodes }) => nodes)),
-    clients: new Map(packed.flatMap(({ clients }) => clients)),
-  }
-}
-
 /** The least width of a site's box; more than `widthMax` if it has no room. An empty box still shows its name. */
 function widthFor(
-  site: Group,
+  site: Participants,
   height: number,
   style: NodeStyle,
   evenShare: number,
   widthMax: number,
 ): number {
   let width = Math.min(boxWidthPx, 0.75 * evenShare)
-  while (width <= widthMax && !fits(site, { width: width - 2 * paddingPx, height }, style))
+  while (width <= widthMax && !hasRoom(site, { width: width - 2 * paddingPx, height }, style))
     width += 4
   return width
 }
@@ -173,10 +148,6 @@ function lineOf({ between, lane }: Pair, boxes: readonly { readonly area: Rect }
 function chunks<T>(all: readonly T[], count: number): readonly (readonly T[])[] {
   const start = (i: number): number => Math.ceil((i * all.length) / count)
   return Array.from({ length: count }, (_, i) => all.slice(start(i), start(i + 1)))
-}
-
-function inset({ x, y, width, height }: Rect, by: number): Rect {
-  return { x: x + by, y: y + by, width: width - 2 * by, height: height - 2 * by }
 }
 
 function sum(values: readonly number[]): number {

@@ -3,10 +3,10 @@ import type { NodeId } from '@lockstep/process'
 import { Sites, siteTarget } from '@lockstep/sim/internal'
 import { clientsAt } from '../../run/participants.ts'
 import type { Run } from '../../run/run.ts'
-import type { Group } from './pack.ts'
+import type { Participants } from '../layout.ts'
 
 /** A site and those who are there. Its `nodes` are all its servers. */
-export interface Site extends Group {
+export interface Site extends Participants {
   readonly name: string
 }
 

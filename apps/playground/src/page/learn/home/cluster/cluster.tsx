@@ -1,21 +1,23 @@
 import type { NodeId } from '@lockstep/process'
-import { createSignal, For, Index, type JSX, onCleanup, onMount, Show } from 'solid-js'
+import type { Shape } from '@lockstep/sim'
+import { createMemo, createSignal, type JSX, onCleanup, onMount, Show } from 'solid-js'
 import { IconButton } from '../../../parts/icon-button.tsx'
 import { Pause, Play } from '../../../parts/icons.tsx'
-import { epochVariable } from '../../../stage/canvas-theme.ts'
+import { layOut } from '../../../stage/layout.ts'
+import type { ShownLink } from '../../../stage/links.ts'
+import type { RingParticipant } from '../../../stage/ring-node.tsx'
+import { Ring } from '../../../stage/ring.tsx'
+import { createStageSize } from '../../../stage/size.ts'
 import { texts } from '../../../texts.ts'
 import { homeTexts } from '../../../app/home-texts.ts'
-import { type Flight, members, type NodeFrame, type Story } from './frame.ts'
+import { type Frame, members, type NodeFrame, type Story } from './frame.ts'
 import { createClusterPlayer } from './player.ts'
 
-/** The picture's size, in the units of its `viewBox`. */
-const [width, height] = [400, 360]
-const ringRadius = 148
-
-const glyphs: Readonly<Record<Flight['kind'], string>> = {
-  vote: 'M0-7L7 5H-7Z',
-  append: 'M-5-5h10v10h-10Z',
-  heartbeat: 'M-3 0a3 3 0 1 0 6 0a3 3 0 1 0-6 0',
+const shapes: Readonly<Record<NodeFrame['role'], Shape>> = {
+  leader: 'double-ring',
+  follower: 'circle',
+  candidate: 'dotted',
+  down: 'circle',
 }
 
 /** A running Raft cluster, in which a click crashes a node. It starts once the page `isIdle`, or at the first click. */
@@ -31,18 +33,14 @@ export function Cluster(props: { isIdle: boolean }): JSX.Element {
     setClicked(true)
     setPaused(false)
   }
-  const nodeOf = (id: NodeId): NodeFrame | undefined => frame()?.nodes.get(id)
-  const links = (): string => {
-    const up = members.filter((id) => nodeOf(id)?.role !== 'down')
-    const callers = up.filter((id) => ['leader', 'candidate'].includes(nodeOf(id)?.role ?? ''))
-    return callers
-      .flatMap((from) => up.map((to) => `M${placeOf(from).join()}L${placeOf(to).join()}`))
-      .join('')
-  }
+  const [size, watch] = createStageSize()
+  const layout = createMemo(() => layOut(size(), { nodes: members, clients: [] }, false))
+  const participants = createMemo(() => new Map(members.map((id) => [id, participantOf(id, frame()?.nodes.get(id))])))
   let ring!: HTMLDivElement
   onMount(() => {
     const observer = new IntersectionObserver((seen) => setInView(!!seen.at(-1)?.isIntersecting))
     observer.observe(ring)
+    watch(ring)
     onCleanup(() => observer.disconnect())
   })
   return (
@@ -53,11 +51,9 @@ export function Cluster(props: { isIdle: boolean }): JSX.Element {
           ring = element
         }}
       >
-        <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
-          <path class="links" d={links()} />
-          <Index each={frame()?.flights}>{(flight) => <Glyph {...flight()} />}</Index>
-        </svg>
-        <For each={members}>{(id) => <Member id={id} node={nodeOf(id)} onCrash={onCrash} />}</For>
+        <Show when={size().width > 0}>
+          <Ring layout={layout()} width={size().width} participants={participants()} links={linksIn(frame())} messages={frame()?.flights ?? []} press={onCrash} />
+        </Show>
         <IconButton
           label={isPaused() ? texts.play.play : texts.play.pause}
           onClick={() => setPaused(!isPaused())}
@@ -75,52 +71,26 @@ export function Cluster(props: { isIdle: boolean }): JSX.Element {
   )
 }
 
-function Member(props: {
-  id: NodeId
-  node: NodeFrame | undefined
-  onCrash: (id: NodeId) => void
-}): JSX.Element {
-  const [x, y] = placeOf(props.id)
-  const role = (): string => (props.node === undefined ? '' : homeTexts.roles[props.node.role])
-  return (
-    <button
-      type="button"
-      class="hero-node"
-      data-is={props.node?.role}
-      aria-disabled={props.node?.role === 'down'}
-      title={homeTexts.crash(props.id)}
-      style={{
-        left: `${(100 * x) / width}%`,
-        top: `${(100 * y) / height}%`,
-        '--epoch': epochVariable(props.node?.term),
-      }}
-      onClick={() => props.onCrash(props.id)}
-    >
-      <code>{props.id}</code> <span>{role()}</span>
-    </button>
-  )
-}
-
-/** Requests and responses keep to their own side of a link. */
-function Glyph(flight: Flight): JSX.Element {
-  const place = (): string => {
-    const [[x, y], [toX, toY]] = [placeOf(flight.from), placeOf(flight.to)]
-    const [dx, dy] = [toX - x, toY - y]
-    const aside = 5 / Math.hypot(dx, dy)
-    return `translate(${x + dx * flight.share - dy * aside} ${y + dy * flight.share + dx * aside})`
+function participantOf(id: NodeId, node: NodeFrame | undefined): RingParticipant {
+  const { role = 'down', term = 0 } = node ?? {}
+  const note = node === undefined ? '' : homeTexts.term(term)
+  return {
+    id,
+    name: id,
+    role: role === 'down' ? '' : homeTexts.roles[role],
+    note,
+    status: node?.role === 'down' ? 'down' : 'up',
+    summary: node && { shape: shapes[role], role, epoch: term, note },
+    unsynced: 0,
+    clockOffset: 0,
   }
-  return (
-    <path
-      d={glyphs[flight.kind]}
-      transform={place()}
-      style={{ fill: epochVariable(flight.term) }}
-    />
-  )
 }
 
-function placeOf(id: NodeId): readonly [x: number, y: number] {
-  const angle = (2 * Math.PI * members.indexOf(id)) / members.length
-  return [width / 2 + ringRadius * Math.sin(angle), 194 - ringRadius * Math.cos(angle)]
+/** Leaders and candidates talk to all who run. */
+function linksIn(frame: Frame | undefined): readonly ShownLink[] {
+  const up = [...(frame?.nodes ?? [])].filter(([, { role }]) => role !== 'down')
+  const callers = up.filter(([, { role }]) => role !== 'follower')
+  return callers.flatMap(([from]) => up.map(([to]) => ({ from, to })))
 }
 
 function sentenceOf(story: Story): string {

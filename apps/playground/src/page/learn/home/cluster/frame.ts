@@ -1,5 +1,6 @@
 /** What the first page and the worker of its cluster tell each other. */
 import type { Milliseconds, NodeId } from '@lockstep/process'
+import type { ShownMessage } from '../../../stage/messages.ts'
 
 export const members: readonly NodeId[] = ['n1', 'n2', 'n3', 'n4', 'n5']
 
@@ -12,16 +13,6 @@ export interface FrameRequest {
 export interface NodeFrame {
   readonly role: 'leader' | 'follower' | 'candidate' | 'down'
   readonly term: number
-}
-
-/** A message between two nodes. */
-export interface Flight {
-  readonly from: NodeId
-  readonly to: NodeId
-  readonly kind: 'vote' | 'append' | 'heartbeat'
-  readonly term: number
-  /** `0 <= share < 1` of its way. */
-  readonly share: number
 }
 
 /** Whether all acknowledged writes survived the crash. It is `unknown` until the next write has shown it. */
@@ -45,6 +36,6 @@ export type Story =
 /** The cluster at one moment. */
 export interface Frame {
   readonly nodes: ReadonlyMap<NodeId, NodeFrame>
-  readonly flights: readonly Flight[]
+  readonly flights: readonly ShownMessage[]
   readonly story: Story
 }

@@ -1,7 +1,8 @@
 import type { Message, Milliseconds, NodeId, TimedFault, TraceEvent } from '@lockstep/process'
 import { type RaftMessage, replicatedStore, StoreClient, type StoreView } from '@lockstep/raft'
-import { defineLab, type Execution, execute, type NodeState } from '@lockstep/sim'
-import { type Flight, type Frame, members, type NodeFrame } from './frame.ts'
+import { defineLab, type Execution, execute, type GlyphShape, type NodeState } from '@lockstep/sim'
+import type { ShownMessage } from '../../../stage/messages.ts'
+import { type Frame, members, type NodeFrame } from './frame.ts'
 import { storyOf } from './story.ts'
 
 /** No round lasts longer, which bounds its trace, its faults and the cost of a rerun. */
@@ -111,17 +112,17 @@ export class Round {
   }
 
   /** The client's messages are not drawn. */
-  #flightOf({ node: from = '', peer: to = '', at, data }: TraceEvent): readonly Flight[] {
+  #flightOf({ node: from = '', peer: to = '', at, data }: TraceEvent): readonly ShownMessage[] {
     if (!members.includes(from) || !members.includes(to)) return []
     const message = data as RaftMessage
-    const term = 'term' in message ? message.term : 0
-    return [{ from, to, term, kind: kindOf(message), share: (this.#nowMs - at / 1000) / delayMs }]
+    const glyph = { shape: shapeOf(message), epoch: 'term' in message ? message.term : 0 }
+    return [{ from, to, glyph, share: (this.#nowMs - at / 1000) / delayMs }]
   }
 }
 
-function kindOf(message: Message & { readonly entries?: readonly unknown[] }): Flight['kind'] {
-  if (message.type.endsWith('Vote')) return 'vote'
-  return (message.entries?.length ?? 0) > 0 ? 'append' : 'heartbeat'
+function shapeOf(message: Message & { readonly entries?: readonly unknown[] }): GlyphShape {
+  if (message.type.endsWith('Vote')) return 'triangle'
+  return (message.entries?.length ?? 0) > 0 ? 'square' : 'dot'
 }
 
 function nodeFrameOf({ process }: NodeState): NodeFrame {

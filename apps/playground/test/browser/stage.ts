@@ -1,0 +1,55 @@
+/** What a user does on the Lab's stage, in English. */
+import type { Locator, Page } from 'playwright-core'
+
+type Verb = 'Kill' | 'Restart' | 'Pause' | 'Resume' | 'Isolate' | 'Rejoin'
+
+const statusBefore: Partial<Record<Verb, string>> = { Restart: 'down', Resume: 'paused' }
+
+/** A participant's button in the first picture that draws it. */
+export function participant(page: Page, id: string, status?: string): Locator {
+  const state = status === undefined ? '' : `[data-status="${status}"]`
+  return page.locator(`[data-participant="${id}"]${state}`).first()
+}
+
+/** Clicks a participant, and chooses an action. A repair waits until the picture shows its fault. */
+export async function act(page: Page, id: string, verb: Verb): Promise<void> {
+  if (verb === 'Rejoin') await page.locator('[data-cut-off]').first().waitFor()
+  await participant(page, id, statusBefore[verb]).click()
+  await page.getByRole('menuitem', { name: new RegExp(`^${verb} `) }).click()
+}
+
+/** Chooses an item behind a participant's 'More…', and further ones in the menus that it opens. */
+export async function more(page: Page, id: string, ...items: readonly (string | RegExp)[]): Promise<void> {
+  await participant(page, id).click()
+  for (const name of ['More…', ...items]) await page.getByRole('menuitem', { name }).click()
+}
+
+/** Drags a line halfway between a participant and the one that is farthest from it. */
+export async function drawLine(page: Page, id: string): Promise<void> {
+  await participant(page, id).waitFor()
+  const centres = await page
+    .getByTestId('lab-picture')
+    .first()
+    .locator('[data-participant]')
+    .evaluateAll((buttons) =>
+      buttons.map((button) => {
+        const { x, y, width, height } = button.getBoundingClientRect()
+        return { id: button.getAttribute('data-participant'), x: x + width / 2, y: y + height / 2 }
+      }),
+    )
+  const own = centres.find((centre) => centre.id === id)
+  if (own === undefined) throw new Error(`${id} is not on the stage`)
+  const distanceOf = ({ x, y }: typeof own): number => Math.hypot(x - own.x, y - own.y)
+  const [far = own] = centres.toSorted((a, b) => distanceOf(b) - distanceOf(a))
+  const [dx, dy] = [far.x - own.x, far.y - own.y]
+  const [x, y] = [own.x + dx / 2, own.y + dy / 2]
+  await page.mouse.move(x, y)
+  await page.mouse.down()
+  await page.mouse.move(x - dy / 4, y + dx / 4, { steps: 4 })
+  await page.mouse.up()
+}
+
+/** Presses Heal at a partition's line. */
+export function heal(page: Page): Promise<void> {
+  return page.getByTestId('heal').first().click()
+}
