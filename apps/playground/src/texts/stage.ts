@@ -1,6 +1,13 @@
 /** The UI strings for acting on a picture. */
 export const stage = {
-  verbs: { kill: 'Kill', restart: 'Restart', pause: 'Pause', resume: 'Resume', isolate: 'Isolate', rejoin: 'Rejoin' },
+  verbs: {
+    kill: 'Kill',
+    restart: 'Restart',
+    pause: 'Pause',
+    resume: 'Resume',
+    isolate: 'Isolate',
+    rejoin: 'Rejoin',
+  },
   more: 'More…',
   linkTo: (name: string) => `Link to ${name}…`,
   heal: 'Heal',

@@ -1,7 +1,14 @@
 import type { stage } from './stage.ts'
 
 export const stageZh: typeof stage = {
-  verbs: { kill: '杀死', restart: '重启', pause: '暂停', resume: '继续运行', isolate: '隔离', rejoin: '重新接入' },
+  verbs: {
+    kill: '杀死',
+    restart: '重启',
+    pause: '暂停',
+    resume: '继续运行',
+    isolate: '隔离',
+    rejoin: '重新接入',
+  },
   more: '更多…',
   linkTo: (name) => `到 ${name} 的链路…`,
   heal: '恢复网络',

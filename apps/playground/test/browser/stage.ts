@@ -19,7 +19,11 @@ export async function act(page: Page, id: string, verb: Verb): Promise<void> {
 }
 
 /** Chooses an item behind a participant's 'More…', and further ones in the menus that it opens. */
-export async function more(page: Page, id: string, ...items: readonly (string | RegExp)[]): Promise<void> {
+export async function more(
+  page: Page,
+  id: string,
+  ...items: readonly (string | RegExp)[]
+): Promise<void> {
   await participant(page, id).click()
   for (const name of ['More…', ...items]) await page.getByRole('menuitem', { name }).click()
 }

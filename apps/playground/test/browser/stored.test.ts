@@ -120,10 +120,7 @@ describe.skipIf(!findChromium())('a stored lesson', () => {
     const choice = page.locator('.knob .choice').last()
     const slider = page.locator('.knob input').first()
     await page.locator('[data-participant]').first().click()
-    await page
-      .getByRole('menuitem', { name: /^Kill/ })
-      .first()
-      .click()
+    await page.getByRole('menuitem', { name: /^Kill/ }).first().click()
     await choice.click()
     await slider.fill('0')
     const shown = await page.locator('.knob output').first().textContent()

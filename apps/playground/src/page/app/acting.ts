@@ -27,7 +27,8 @@ export function setCurrentParticipant(model: Model, id: NodeId): void {
 /** The participant that was focused or clicked last, or else the one in the inspector. */
 export function currentParticipant(model: Model): NodeId | undefined {
   const [run, selection] = [model.run(), model.selection()]
-  const selected = selection?.kind === 'node' || selection?.kind === 'client' ? selection.id : undefined
+  const selected =
+    selection?.kind === 'node' || selection?.kind === 'client' ? selection.id : undefined
   const present = run ? [...run.nodesAt(model.player.moment.row), ...run.header.clients] : []
   return [lastFocused.get(model), selected].find((id) => id !== undefined && present.includes(id))
 }

@@ -31,11 +31,16 @@ export function mainActions(run: Run, node: NodeId, row: number): readonly MainA
   const labels = texts.do
   const name = participantName(run, node)
   const status = run.statusAt(node, row)
-  const main = (verb: MainAction['verb'], title: string, ...faults: readonly Fault[]) => ({ verb, title, faults })
+  const main = (verb: MainAction['verb'], title: string, ...faults: readonly Fault[]) => ({
+    verb,
+    title,
+    faults,
+  })
   const reach = isIsolated(run, node, row)
     ? main('rejoin', labels.rejoin(name), ...repairsOf(run, row, [node]))
     : main('isolate', labels.isolate(name), { do: 'isolate', node })
-  if (status === 'down') return [main('restart', labels.restart(name), { do: 'restart', node }), reach]
+  if (status === 'down')
+    return [main('restart', labels.restart(name), { do: 'restart', node }), reach]
   return [
     main('kill', labels.crash(name), { do: 'crash', node, silent: false }),
     status === 'paused'
@@ -57,7 +62,9 @@ export function otherActions(run: Run, node: NodeId, row: number): readonly Acti
     status === 'down'
       ? [
           isServer && action(labels.restartWiped(name), { ...restart, wipe: true }),
-          isServer && isSimulated && action(labels.restartForeign(name), { do: 'swap-disk', node }, restart),
+          isServer &&
+            isSimulated &&
+            action(labels.restartForeign(name), { do: 'swap-disk', node }, restart),
         ]
       : [
           // A live cluster has only one machine.
@@ -67,7 +74,9 @@ export function otherActions(run: Run, node: NodeId, row: number): readonly Acti
           isServer && isSimulated && throttleAction(run, node, row),
           ...clockActions(run, node),
         ]
-  return [...offers, mends.length > 0 && action(labels.rejoin(name), ...mends)].filter((one) => one !== false)
+  return [...offers, mends.length > 0 && action(labels.rejoin(name), ...mends)].filter(
+    (one) => one !== false,
+  )
 }
 
 /** Whether a participant has cut links, and reaches no node. */

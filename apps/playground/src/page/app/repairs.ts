@@ -9,7 +9,9 @@ export function repairsOf(run: Run, row: number, group: readonly NodeId[]): read
   const { links, statuses, stalls, throttles, offsets } = run.states
   const mends: Fault[] = []
   let hasOtherFaults =
-    [...statuses.all.keys()].some((id) => run.statusAt(id, row) !== 'up' && isPresent(run, row, id)) ||
+    [...statuses.all.keys()].some(
+      (id) => run.statusAt(id, row) !== 'up' && isPresent(run, row, id),
+    ) ||
     [stalls, throttles].some(({ all }) => [...all.values()].some((one) => one.after(row))) ||
     [...offsets.all.values()].some((one) => one.after(row) !== undefined)
   for (const key of links.all.keys()) {

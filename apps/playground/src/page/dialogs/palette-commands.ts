@@ -62,7 +62,9 @@ function actionsAt(run: Run, row: number): readonly Action[] {
   const sites = sitesAt(run, row)
   return [
     ...sites.flatMap((site) => siteActions(run, row, site, sites)),
-    ...run.nodesAt(row).flatMap((id) => [...mainActions(run, id, row), ...otherActions(run, id, row)]),
+    ...run
+      .nodesAt(row)
+      .flatMap((id) => [...mainActions(run, id, row), ...otherActions(run, id, row)]),
     ...releases,
   ]
 }

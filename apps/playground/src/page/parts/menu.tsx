@@ -35,7 +35,12 @@ function doubleTapGuard(at: PositionedMenu): (run: () => void) => (event: MouseE
     }
 }
 
-const arrows: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }
+const arrows: Readonly<Record<string, number>> = {
+  ArrowDown: 1,
+  ArrowRight: 1,
+  ArrowUp: -1,
+  ArrowLeft: -1,
+}
 
 /** The arrows move between the items of a menu, and Escape and Tab close it. */
 export function onMenuKey(

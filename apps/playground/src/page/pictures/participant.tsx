@@ -9,19 +9,19 @@ export function Participant(props: {
 }): JSX.Element {
   const { view, guide } = useApp()
   return (
-      <button
-        type="button"
-        class="participant"
-        classList={{
-          highlighted: view.screen() === 'lesson' && guide.targets().includes(props.participant.id),
-        }}
-        data-participant={props.participant.id}
-        data-status={props.participant.status}
-        aria-haspopup="menu"
-        style={props.style}
-      >
-        <strong>{props.participant.name}</strong>
-        <Index each={props.participant.notes}>{(note) => <span>{note()}</span>}</Index>
-      </button>
+    <button
+      type="button"
+      class="participant"
+      classList={{
+        highlighted: view.screen() === 'lesson' && guide.targets().includes(props.participant.id),
+      }}
+      data-participant={props.participant.id}
+      data-status={props.participant.status}
+      aria-haspopup="menu"
+      style={props.style}
+    >
+      <strong>{props.participant.name}</strong>
+      <Index each={props.participant.notes}>{(note) => <span>{note()}</span>}</Index>
+    </button>
   )
 }

@@ -25,7 +25,8 @@ export function dividersOf(
   bounds: ReadonlyMap<NodeId, Rect>,
   size: Size,
 ): readonly Divider[] {
-  const boundsOf = (ids: readonly NodeId[]): readonly Rect[] => ids.flatMap((id) => bounds.get(id) ?? [])
+  const boundsOf = (ids: readonly NodeId[]): readonly Rect[] =>
+    ids.flatMap((id) => bounds.get(id) ?? [])
   return groups.slice(0, -1).map((group) => {
     const inside = boundsOf(group)
     const outside = boundsOf(groups.filter((other) => other !== group).flat())
@@ -34,13 +35,20 @@ export function dividersOf(
     const outlines = inside.map((one) => inset(one, -outlinePx))
     const { x = 0, y = 0, width = 0, height = 0 } = outlines[0] ?? {}
     const below = y + height + handleInset.height
-    const handle = { x: x + width / 2, y: below < size.height - handleInset.height ? below : y - handleInset.height }
+    const handle = {
+      x: x + width / 2,
+      y: below < size.height - handleInset.height ? below : y - handleInset.height,
+    }
     return { group, line, outlines, handle: within(handle, size) }
   })
 }
 
 /** The line through the widest gap between two sets of shapes. Each is the ellipse within its rectangle. */
-function separatingLine(inside: readonly Rect[], outside: readonly Rect[], size: Size): Segment | undefined {
+function separatingLine(
+  inside: readonly Rect[],
+  outside: readonly Rect[],
+  size: Size,
+): Segment | undefined {
   let best: { readonly score: number; readonly normal: Point; readonly offset: number } | undefined
   for (let i = 0; i < directions; i++) {
     const angle = (2 * Math.PI * i) / directions

@@ -1,6 +1,15 @@
 /** Where the glyphs of messages and their labels stand on the ring. */
 import { type Caption, Captions, widthOf } from '../parts/captions.ts'
-import { crossingOf, headingOf, inset, lengthOf, overlap, type Point, pointOn, type Segment } from './geometry.ts'
+import {
+  crossingOf,
+  headingOf,
+  inset,
+  lengthOf,
+  overlap,
+  type Point,
+  pointOn,
+  type Segment,
+} from './geometry.ts'
 import { boundsIn, type Layout, routeOf } from './layout.ts'
 import type { ShownMessage } from './messages.ts'
 
@@ -27,18 +36,28 @@ export function placeMessages(
   return messages.flatMap((message) => {
     const route = routeOf(layout, message.from, message.to)
     if (route === undefined) return []
-    const crossings = message.loss === 'cut' ? lines.flatMap((line) => crossingOf(route, line) ?? []) : []
+    const crossings =
+      message.loss === 'cut' ? lines.flatMap((line) => crossingOf(route, line) ?? []) : []
     const reach =
       crossings.length > 0
         ? Math.max(0, Math.min(...crossings) - beforeLinePx / lengthOf(route))
         : message.loss && lostAt[message.loss]
     const at = pointOn(route, message.share * (reach ?? 1), asidePx)
-    return { ...message, at, trail: { from: pointOn(route, 0, asidePx), to: at }, heading: headingOf(route) }
+    return {
+      ...message,
+      at,
+      trail: { from: pointOn(route, 0, asidePx), to: at },
+      heading: headingOf(route),
+    }
   })
 }
 
 /** Places the labels beside their messages, where they cover no participant. A broadcast has one label. */
-export function placeLabels(messages: readonly PlacedMessage[], layout: Layout, width: number): readonly Caption[] {
+export function placeLabels(
+  messages: readonly PlacedMessage[],
+  layout: Layout,
+  width: number,
+): readonly Caption[] {
   const captions = new Captions(0, width)
   const taken = Array.from(boundsIn(layout).values(), (bounds) => inset(bounds, 4))
   const labelled = new Set<string>()
@@ -46,7 +65,8 @@ export function placeLabels(messages: readonly PlacedMessage[], layout: Layout, 
     if (text === undefined || labelled.has(`${from} ${text}`)) continue
     const size = { width: widthOf(text), height: labelPx }
     const isFree = ([x, y]: readonly [number, number]): boolean =>
-      y > labelPx / 2 && !taken.some((bounds) => overlap(bounds, { ...size, x, y: y - labelPx / 2 }))
+      y > labelPx / 2 &&
+      !taken.some((bounds) => overlap(bounds, { ...size, x, y: y - labelPx / 2 }))
     const candidates = [-18, 18, -34, 34, 0, -50, 50].flatMap((down) =>
       [-size.width / 2, 12, -size.width - 12].map((right) => [at.x + right, at.y + down] as const),
     )

@@ -4,10 +4,31 @@ type Corners = readonly (readonly [x: number, y: number])[]
 
 /** The corners of a glyph that points to the right, or the radius of a round one, for a size of 1. */
 const outlines: Readonly<Record<GlyphShape, Corners | number>> = {
-  triangle: [[1.25, 0], [-0.9, 1.05], [-0.9, -1.05]],
-  square: [[0.85, 0.85], [-0.85, 0.85], [-0.85, -0.85], [0.85, -0.85]],
-  diamond: [[1.3, 0], [0, 1.05], [-1.3, 0], [0, -1.05]],
-  chevron: [[1.15, 0], [-0.35, 1.1], [-1.1, 1.1], [0.3, 0], [-1.1, -1.1], [-0.35, -1.1]],
+  triangle: [
+    [1.25, 0],
+    [-0.9, 1.05],
+    [-0.9, -1.05],
+  ],
+  square: [
+    [0.85, 0.85],
+    [-0.85, 0.85],
+    [-0.85, -0.85],
+    [0.85, -0.85],
+  ],
+  diamond: [
+    [1.3, 0],
+    [0, 1.05],
+    [-1.3, 0],
+    [0, -1.05],
+  ],
+  chevron: [
+    [1.15, 0],
+    [-0.35, 1.1],
+    [-1.1, 1.1],
+    [0.3, 0],
+    [-1.1, -1.1],
+    [-0.35, -1.1],
+  ],
   dot: 0.6,
   disc: 0.9,
 }

@@ -5,7 +5,11 @@ import type { Run } from '../run/run.ts'
  * The groups into which cut links divide some participants, the largest last. Within a group everybody is reachable,
  * at least through others. A client relays nothing, so one that reaches several groups belongs to none.
  */
-export function groupsAt(run: Run, row: number, ids: readonly NodeId[]): readonly (readonly NodeId[])[] {
+export function groupsAt(
+  run: Run,
+  row: number,
+  ids: readonly NodeId[],
+): readonly (readonly NodeId[])[] {
   const isCut = (a: NodeId, b: NodeId): boolean =>
     run.states.link(a, b, row).cut && run.states.link(b, a, row).cut
   const areLinked = (a: NodeId, b: NodeId): boolean =>

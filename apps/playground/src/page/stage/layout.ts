@@ -1,6 +1,15 @@
 /** Places the participants of the ring. */
 import type { NodeId } from '@lockstep/process'
-import { inset, lengthOf, overlap, type Point, pointOn, type Rect, type Segment, type Size } from './geometry.ts'
+import {
+  inset,
+  lengthOf,
+  overlap,
+  type Point,
+  pointOn,
+  type Rect,
+  type Segment,
+  type Size,
+} from './geometry.ts'
 
 /** How large all nodes are drawn. */
 export interface NodeSize {

@@ -30,7 +30,9 @@ export function linksAt(
   highlighted: readonly string[],
 ): readonly ShownLink[] {
   const used = new Set<string>()
-  run.flights.between(run.rowAt(at - idleUsMax), row + 1, ({ from, to }) => used.add(linkKey(from, to)))
+  run.flights.between(run.rowAt(at - idleUsMax), row + 1, ({ from, to }) =>
+    used.add(linkKey(from, to)),
+  )
   const groupOf = (id: NodeId): number => groups.findIndex((group) => group.includes(id))
   return ids.flatMap((from, i) =>
     ids.flatMap((to, j): ShownLink[] => {
@@ -41,7 +43,10 @@ export function linksAt(
       const isDivided = cut && isCutBack && groupOf(from) !== groupOf(to)
       if (i === j || isDivided || (run.isClient(from) && run.isClient(to))) return []
       const link = { from, to, isHighlighted }
-      if (cut) return isCutBack && j < i && !isHighlighted ? [] : [{ ...link, cut: isCutBack ? 'both' : 'one-way' }]
+      if (cut)
+        return isCutBack && j < i && !isHighlighted
+          ? []
+          : [{ ...link, cut: isCutBack ? 'both' : 'one-way' }]
       const notes = [slow > 0 && texts.stage.slow(slow), lose > 0 && texts.stage.lossy(lose)]
       const note = notes.filter(Boolean).join(' · ')
       if (held || note !== '' || isHighlighted) return [{ ...link, isHeld: held, note }]

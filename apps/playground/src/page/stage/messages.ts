@@ -37,7 +37,10 @@ const perLinkMax = 2
 /** Every message, at its true position. A lost one still leaves its sender, so that people see the loss. */
 export function exactMessages(run: Run, moment: Moment): readonly ShownFlight[] {
   const flights = flightsSince(run, moment, 2 * run.delay)
-  return [...flights.flatMap((one) => shown(one, moment.at, 0, run.delay)), ...queues(flights, moment)]
+  return [
+    ...flights.flatMap((one) => shown(one, moment.at, 0, run.delay)),
+    ...queues(flights, moment),
+  ]
 }
 
 /**
@@ -76,7 +79,12 @@ function flightsSince(run: Run, { at, row }: Moment, agoUs: number): readonly Fl
   return flights
 }
 
-function shown(flight: Flight, at: number, leastUs: number, typicalUs: number): readonly ShownFlight[] {
+function shown(
+  flight: Flight,
+  at: number,
+  leastUs: number,
+  typicalUs: number,
+): readonly ShownFlight[] {
   const { from, to, glyph, fate, sentAt, endAt } = flight
   if (flight.unheldUs !== undefined) return []
   const message = { from, to, glyph, flight }

@@ -85,7 +85,11 @@ function Row(props: {
         aria-label={props.label}
         aria-orientation="horizontal"
         data-side={place()?.side}
-        style={{ left: `${place()?.x ?? 0}px`, top: `${place()?.y ?? 0}px`, '--tip': `${place()?.tipPx ?? 0}px` }}
+        style={{
+          left: `${place()?.x ?? 0}px`,
+          top: `${place()?.y ?? 0}px`,
+          '--tip': `${place()?.tipPx ?? 0}px`,
+        }}
         ref={(created) => {
           row = created
         }}
@@ -93,12 +97,24 @@ function Row(props: {
       >
         <For each={props.actions}>
           {(action) => (
-            <button type="button" role="menuitem" tabindex="-1" aria-label={action.title} onClick={() => choose(action)}>
+            <button
+              type="button"
+              role="menuitem"
+              tabindex="-1"
+              aria-label={action.title}
+              onClick={() => choose(action)}
+            >
               {stageTexts.verbs[action.verb]}
             </button>
           )}
         </For>
-        <button type="button" role="menuitem" tabindex="-1" aria-haspopup="menu" onClick={props.showMore}>
+        <button
+          type="button"
+          role="menuitem"
+          tabindex="-1"
+          aria-haspopup="menu"
+          onClick={props.showMore}
+        >
           {stageTexts.more}
         </button>
       </div>

@@ -69,7 +69,10 @@ export function RingNode(props: {
       <span class="ring-log">
         <Index each={props.node.log}>
           {(cell) => (
-            <code classList={{ committed: cell().isCommitted }} style={{ '--epoch': epochVariable(cell().epoch) }}>
+            <code
+              classList={{ committed: cell().isCommitted }}
+              style={{ '--epoch': epochVariable(cell().epoch) }}
+            >
               {cell().text}
             </code>
           )}
@@ -90,7 +93,9 @@ export function Marks(props: {
   }
   // Half a turn of the clock's hand means a second or more.
   const turns = (): number =>
-    (Math.sign(props.node.clockOffset) * Math.min(1, Math.sqrt(Math.abs(props.node.clockOffset) / 1e6))) / 2
+    (Math.sign(props.node.clockOffset) *
+      Math.min(1, Math.sqrt(Math.abs(props.node.clockOffset) / 1e6))) /
+    2
   return (
     <>
       <span class="ring-votes">

@@ -49,7 +49,12 @@ export function Ring(props: RingProps): JSX.Element {
         {(id) => (
           <Show when={props.participants.get(id)}>
             {(node) => (
-              <RingNode node={node()} at={centreOf(id)} size={props.layout} press={props.press?.bind(null, id)} />
+              <RingNode
+                node={node()}
+                at={centreOf(id)}
+                size={props.layout}
+                press={props.press?.bind(null, id)}
+              />
             )}
           </Show>
         )}
@@ -113,14 +118,22 @@ function Link(props: { link: ShownLink; route: Segment }): JSX.Element {
     const { route } = props
     if (props.link.cut === undefined) return pathOf(route)
     const gap = Math.min(0.2, gapPx / lengthOf(route))
-    return pathOf({ ...route, to: pointOn(route, 0.5 - gap) }) + pathOf({ ...route, from: pointOn(route, 0.5 + gap) })
+    return (
+      pathOf({ ...route, to: pointOn(route, 0.5 - gap) }) +
+      pathOf({ ...route, from: pointOn(route, 0.5 + gap) })
+    )
   }
-  const markAt = (fraction: number): string => transformOf(pointOn(props.route, fraction), headingOf(props.route))
+  const markAt = (fraction: number): string =>
+    transformOf(pointOn(props.route, fraction), headingOf(props.route))
   return (
     <g classList={{ highlighted: props.link.isHighlighted === true }} data-cut={props.link.cut}>
       <path d={line()} />
       <Show when={props.link.cut}>
-        <path class="mark" transform={markAt(0.5)} d={`M-4 8L4-8${props.link.cut === 'both' ? '' : 'M-19-5l8 5l-8 5'}`} />
+        <path
+          class="mark"
+          transform={markAt(0.5)}
+          d={`M-4 8L4-8${props.link.cut === 'both' ? '' : 'M-19-5l8 5l-8 5'}`}
+        />
       </Show>
       <Show when={props.link.isHeld}>
         <path class="mark" transform={markAt(gateAt)} d="M0-8v16M5-8v16" />
@@ -143,7 +156,9 @@ function Message(props: { message: PlacedMessage }): JSX.Element {
       <path
         class={isLost() ? 'cross' : 'glyph'}
         transform={transformOf(props.message.at, isLost() ? 0 : props.message.heading)}
-        d={isLost() ? 'M-6-6L6 6M6-6L-6 6' : glyphPath(props.message.glyph?.shape ?? 'disc', glyphPx)}
+        d={
+          isLost() ? 'M-6-6L6 6M6-6L-6 6' : glyphPath(props.message.glyph?.shape ?? 'disc', glyphPx)
+        }
       />
     </g>
   )

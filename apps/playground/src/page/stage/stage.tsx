@@ -1,5 +1,14 @@
 import type { NodeId } from '@lockstep/process'
-import { type Accessor, createEffect, createMemo, createSignal, type JSX, onCleanup, Show, untrack } from 'solid-js'
+import {
+  type Accessor,
+  createEffect,
+  createMemo,
+  createSignal,
+  type JSX,
+  onCleanup,
+  Show,
+  untrack,
+} from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { createStageSize } from './size.ts'
 import type { Run } from '../run/run.ts'
@@ -13,7 +22,12 @@ import { groupsAt } from './groups.ts'
 import { boundsIn, type Layout, layOut } from './layout.ts'
 import { linksAt } from './links.ts'
 import { logEndOf } from './log-end.ts'
-import { exactMessages, followableMessages, type ShownFlight, type ShownMessage } from './messages.ts'
+import {
+  exactMessages,
+  followableMessages,
+  type ShownFlight,
+  type ShownMessage,
+} from './messages.ts'
 import { Partitions } from './partitions.tsx'
 import type { RingParticipant } from './ring-node.tsx'
 import { Ring } from './ring.tsx'
@@ -80,12 +94,15 @@ function RunRing(props: StageProps & { run: Run; size: Size }): JSX.Element {
     const drawn = all.filter(({ from, to }) => ids().includes(from) && ids().includes(to))
     return labelled(props.run, drawn, !isLab() || !player.playing())
   })
-  const siteLayout = (): SiteLayout | undefined => ((one) => ('boxes' in one ? one : undefined))(layout())
+  const siteLayout = (): SiteLayout | undefined =>
+    ((one) => ('boxes' in one ? one : undefined))(layout())
   return (
     <>
       <Show when={siteLayout() && boxParts()} keyed>
         {({ Boxes }) => (
-          <Show when={siteLayout()}>{(placed) => <Boxes run={props.run} row={row()} layout={placed()} />}</Show>
+          <Show when={siteLayout()}>
+            {(placed) => <Boxes run={props.run} row={row()} layout={placed()} />}
+          </Show>
         )}
       </Show>
       <Ring
@@ -114,7 +131,8 @@ function createLayout(
       const { scenario, system } = run.header
       const nodes = only ?? run.nodesAt(row())
       const sites = scenario.sites ?? {}
-      const isGrouped = Object.keys(sites).length > 0 || (system !== undefined && nodes.length > ringNodesMax)
+      const isGrouped =
+        Object.keys(sites).length > 0 || (system !== undefined && nodes.length > ringNodesMax)
       return {
         size: { width: size.width, height: size.height - (isLab() ? labStripPx : 0) },
         drawn: { nodes, clients: only ? [] : drawnClients(run, row(), isLab()) },
@@ -132,13 +150,21 @@ function createLayout(
   return createMemo(() => {
     const { size, drawn, hasLogs, needsBoxes } = input()
     const parts = needsBoxes ? boxParts() : undefined
-    return untrack(() => parts?.layOutBoxes(props.run, row(), size, drawn) ?? layOut(size, drawn, hasLogs))
+    return untrack(
+      () => parts?.layOutBoxes(props.run, row(), size, drawn) ?? layOut(size, drawn, hasLogs),
+    )
   })
 }
 
 /** A queue has a label. Other messages have theirs if `areNamed`, unless they are routine or many. */
-function labelled(run: Run, messages: readonly ShownFlight[], areNamed: boolean): readonly ShownMessage[] {
-  const notable = messages.filter(({ glyph, flight }) => !glyph?.isQuiet && flight.unheldUs === undefined)
+function labelled(
+  run: Run,
+  messages: readonly ShownFlight[],
+  areNamed: boolean,
+): readonly ShownMessage[] {
+  const notable = messages.filter(
+    ({ glyph, flight }) => !glyph?.isQuiet && flight.unheldUs === undefined,
+  )
   const named = areNamed && notable.length <= labelsMax ? notable : []
   return messages.map((message) => {
     const { queued, glyph, flight } = message

@@ -15,14 +15,19 @@ export interface ShownTimer {
 const usualShareMax = 0.25
 
 /** The timers of the running nodes among some participants. */
-export function timersAt(run: Run, { at, row }: Moment, ids: readonly NodeId[]): readonly ShownTimer[] {
+export function timersAt(
+  run: Run,
+  { at, row }: Moment,
+  ids: readonly NodeId[],
+): readonly ShownTimer[] {
   return ids.flatMap((id) => {
     const { timer: name = '', shape } = run.summaries.after(id, row) ?? {}
     const timer = run.states.timer(id, name, row)
     const spanUs = run.states.spans.get(name) ?? 0
     if (timer === undefined || spanUs <= 0 || run.statusAt(id, row) !== 'up') return []
     const isLeader = shape === 'double-ring'
-    const isOverdue = shape === 'dotted' || (!isLeader && at - timer.armedAt > usualShareMax * spanUs)
+    const isOverdue =
+      shape === 'dotted' || (!isLeader && at - timer.armedAt > usualShareMax * spanUs)
     return { id, left: Math.max(0, Math.min(1, (timer.dueAt - at) / spanUs)), isOverdue }
   })
 }

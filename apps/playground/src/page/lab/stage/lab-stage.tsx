@@ -30,7 +30,11 @@ export function LabStage(props: { run: Run }): JSX.Element {
     if (groups === undefined) model.notices.show(stageTexts.nobodySeparated)
     else act(model, { do: 'partition', groups })
   }
-  const dragged = createDrag(() => stage, () => mayAct(model), partition)
+  const dragged = createDrag(
+    () => stage,
+    () => mayAct(model),
+    partition,
+  )
   void loadControls()
   return (
     <div

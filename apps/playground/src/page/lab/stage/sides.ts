@@ -5,9 +5,14 @@ import { centreOf, offsetFrom, type Rect, type Segment } from '../../stage/geome
  * The participants on each side of a line, by their centres, if both sides have some. The line goes on beyond its
  * ends. Those who are not drawn, such as the clients of a load, are on neither side, so they can still ask both.
  */
-export function sidesOf(line: Segment, bounds: ReadonlyMap<NodeId, Rect>): readonly (readonly NodeId[])[] | undefined {
+export function sidesOf(
+  line: Segment,
+  bounds: ReadonlyMap<NodeId, Rect>,
+): readonly (readonly NodeId[])[] | undefined {
   const on = (isRight: boolean): readonly NodeId[] =>
-    [...bounds].filter(([, one]) => offsetFrom(line, centreOf(one)) > 0 === isRight).map(([id]) => id)
+    [...bounds]
+      .filter(([, one]) => offsetFrom(line, centreOf(one)) > 0 === isRight)
+      .map(([id]) => id)
   const sides = [on(true), on(false)].sort((a, b) => a.length - b.length)
   return sides.every((side) => side.length > 0) ? sides : undefined
 }
@@ -18,7 +23,10 @@ export function measureParticipants(stage: HTMLElement): ReadonlyMap<NodeId, Rec
   return new Map(
     Array.from(stage.querySelectorAll<HTMLElement>('[data-participant]'), (button) => {
       const { x, y, width, height } = button.getBoundingClientRect()
-      return [button.dataset['participant'] ?? '', { x: x - origin.x, y: y - origin.y, width, height }]
+      return [
+        button.dataset['participant'] ?? '',
+        { x: x - origin.x, y: y - origin.y, width, height },
+      ]
     }),
   )
 }

@@ -1,5 +1,5 @@
 import type { GroupOutline } from '@lockstep/sim'
-import { createMemo, createSignal, Index, type JSX, Show } from 'solid-js'
+import { createMemo, Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
 import { ChevronRight } from '../../parts/icons.tsx'
 import { nodeLabelOf } from '../../stage/accessible-name.ts'

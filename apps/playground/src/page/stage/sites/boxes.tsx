@@ -11,7 +11,14 @@ import { speakerOf } from '../../translate-run.ts'
 import { type Rect, type Size, styleOf } from '../geometry.ts'
 import type { Participants } from '../layout.ts'
 import { siteActions, siteLinkActions } from './actions.ts'
-import { describeSite, describeSiteLink, faultBetween, noteBetween, noteOn, outageOf } from './describe.ts'
+import {
+  describeSite,
+  describeSiteLink,
+  faultBetween,
+  noteBetween,
+  noteOn,
+  outageOf,
+} from './describe.ts'
 import { layOutSites, type SiteLayout, type SiteLine } from './layout.ts'
 import { type Site, sitesAt } from './state.ts'
 import { siteTexts } from './texts.ts'
@@ -23,7 +30,10 @@ export function layOutBoxes(run: Run, row: number, size: Size, drawn: Participan
     clients: clients.filter((id) => drawn.clients.includes(id)),
   }))
   if (sites.length > 0) return layOutSites(size, sites)
-  const groups = (run.header.system?.groups ?? []).map(({ members }) => ({ nodes: members, clients: [] }))
+  const groups = (run.header.system?.groups ?? []).map(({ members }) => ({
+    nodes: members,
+    clients: [],
+  }))
   const clients = drawn.clients.length > 0 ? [{ ...drawn, nodes: [] }] : []
   return { ...layOutSites(size, [...groups, ...clients]), lines: [], footer: undefined }
 }
@@ -81,7 +91,12 @@ export function Boxes(props: { run: Run; row: number; layout: SiteLayout }): JSX
 }
 
 /** The link between two sites, dashed while it is cut or held. */
-function Line(props: { run: Run; row: number; line: SiteLine; sites: readonly Site[] }): JSX.Element {
+function Line(props: {
+  run: Run
+  row: number
+  line: SiteLine
+  sites: readonly Site[]
+}): JSX.Element {
   const ends = (): readonly [Site, Site] | undefined => {
     const [a, b] = props.line.between.map((i) => props.sites[i])
     return a && b && [a, b]

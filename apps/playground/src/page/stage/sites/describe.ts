@@ -40,14 +40,18 @@ export function describeSite(run: Run, row: number, site: Site, sites: readonly 
     return other === site ? labels.inside(figures) : labels.to(other.name, figures)
   })
   const size = labels.size(site.nodes.length, site.clients.length)
-  return [labels.heading(site.name), outageOf(run, row, site, sites), size, ...links].filter(Boolean).join(', ')
+  return [labels.heading(site.name), outageOf(run, row, site, sites), size, ...links]
+    .filter(Boolean)
+    .join(', ')
 }
 
 export function describeSiteLink(run: Run, row: number, a: Site, b: Site): string {
   const link = linkBetween(run, a, b)
   const { delay, loss } = figuresOf(link)
   const oneWay = link === undefined ? delay : siteTexts.oneWay(delay)
-  return [`${a.name} ↔ ${b.name}`, faultBetween(run, row, a, b), oneWay, loss].filter(Boolean).join(', ')
+  return [`${a.name} ↔ ${b.name}`, faultBetween(run, row, a, b), oneWay, loss]
+    .filter(Boolean)
+    .join(', ')
 }
 
 /** The few words beside a site's name: its outage, or else its clients and its inner delay. */

@@ -1,6 +1,16 @@
 /** Places the nodes and the clients of one box. */
 import type { Point, Rect, Size } from '../geometry.ts'
-import { boundsOf, clientSize, fits, grid, type Layout, type NodeSize, type Participants, ring, zip } from '../layout.ts'
+import {
+  boundsOf,
+  clientSize,
+  fits,
+  grid,
+  type Layout,
+  type NodeSize,
+  type Participants,
+  ring,
+  zip,
+} from '../layout.ts'
 
 /** How the nodes of all boxes are drawn and arranged. */
 export interface NodeStyle extends NodeSize {
@@ -22,7 +32,11 @@ export function hasRoom({ nodes, clients }: Participants, size: Size, style: Nod
 }
 
 /** Nodes go above clients. What does not fit is squeezed. */
-export function pack({ nodes, clients }: Participants, area: Rect, style: NodeStyle): Pick<Layout, 'nodes' | 'clients'> {
+export function pack(
+  { nodes, clients }: Participants,
+  area: Rect,
+  style: NodeStyle,
+): Pick<Layout, 'nodes' | 'clients'> {
   const height = nodes.length === 0 ? area.height : clientsHeight(clients.length, area)
   const above = { ...area, height: area.height - height }
   const strip = { ...area, y: area.y + above.height, height }
@@ -51,5 +65,8 @@ function nodePoints(count: number, area: Rect, style: NodeStyle): readonly Point
   // The log hangs below a node, so the node is above the middle of its cell.
   const raised = { ...area, y: area.y - cell.y - cell.height / 2 }
   const columns = Math.ceil(count / Math.max(1, Math.floor(area.height / cell.height)))
-  return grid(count, columns, raised, { width: cell.width * pitchMax, height: cell.height * pitchMax })
+  return grid(count, columns, raised, {
+    width: cell.width * pitchMax,
+    height: cell.height * pitchMax,
+  })
 }

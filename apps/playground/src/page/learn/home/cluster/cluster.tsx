@@ -35,7 +35,9 @@ export function Cluster(props: { isIdle: boolean }): JSX.Element {
   }
   const [size, watch] = createStageSize()
   const layout = createMemo(() => layOut(size(), { nodes: members, clients: [] }, false))
-  const participants = createMemo(() => new Map(members.map((id) => [id, participantOf(id, frame()?.nodes.get(id))])))
+  const participants = createMemo(
+    () => new Map(members.map((id) => [id, participantOf(id, frame()?.nodes.get(id))])),
+  )
   let ring!: HTMLDivElement
   onMount(() => {
     const observer = new IntersectionObserver((seen) => setInView(!!seen.at(-1)?.isIntersecting))
@@ -52,7 +54,14 @@ export function Cluster(props: { isIdle: boolean }): JSX.Element {
         }}
       >
         <Show when={size().width > 0}>
-          <Ring layout={layout()} width={size().width} participants={participants()} links={linksIn(frame())} messages={frame()?.flights ?? []} press={onCrash} />
+          <Ring
+            layout={layout()}
+            width={size().width}
+            participants={participants()}
+            links={linksIn(frame())}
+            messages={frame()?.flights ?? []}
+            press={onCrash}
+          />
         </Show>
         <IconButton
           label={isPaused() ? texts.play.play : texts.play.pause}
