@@ -16,6 +16,7 @@ import { useApp } from '../app/context.ts'
 import { stepsBefore } from '../guide/outcomes.ts'
 import { download } from '../parts/download.tsx'
 import type { Run } from '../run/run.ts'
+import { ParticipantClicks } from '../stage/participant-clicks.tsx'
 import { translateFact } from '../translate-run.ts'
 import { texts } from '../texts.ts'
 import { systemParts } from './downloads.ts'
@@ -96,6 +97,7 @@ export function Pictures(props: {
       >
         {(shown) => <GroupPictures setup={setup()} group={shown()} close={close} />}
       </Show>
+      <ParticipantClicks within={() => frame} />
       <Show when={view.screen() !== 'lab' && !hasPoint() && setup().findings.find(isPlayed)}>
         {(finding) => <p class="finding">{translateFact(run(), finding())}</p>}
       </Show>
