@@ -10,6 +10,7 @@ function wholeMs(us: number): string {
 /** The UI strings of the pictures. */
 export const pictures = {
   title: 'Pictures',
+  rules: 'Rules and requests',
   kinds: {
     lanes: 'Timeline',
     logs: 'Logs',

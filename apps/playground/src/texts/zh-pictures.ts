@@ -13,6 +13,7 @@ function wholeMs(us: number): string {
 /** The UI strings of the pictures, in Simplified Chinese. */
 export const picturesZh: typeof pictures = {
   title: '图示',
+  rules: '规则与请求',
   kinds: {
     lanes: '时间线',
     logs: '日志',

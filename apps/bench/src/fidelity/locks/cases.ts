@@ -1,14 +1,17 @@
 import type { Milliseconds, TimedFault } from '@lockstep/process'
 import { everyFault, type FidelityCase, fault, type System } from '../case.ts'
 
-/** A case of the lock lab. Its callers pause for longer than usual, so that many trials fit on one machine. */
+/** The callers pause for longer than usual, so that many trials fit on one machine. A fifth of them want a second lock. */
+const load = { 'load.thinkMs': 1_000, 'load.firstShare': 0.8 } as const
+
+/** A case of the lock lab. */
 export function lockCase(
   system: System,
   faults: readonly TimedFault[],
   watchedMs: Milliseconds,
   settings: FidelityCase['settings'] = {},
 ): FidelityCase {
-  return { system, faults, watchedMs, settings: { 'load.thinkMs': 1_000, ...settings } }
+  return { system, faults, watchedMs, settings: { ...load, ...settings } }
 }
 
 /** Longer than Redisson's TTL and Curator's session. */

@@ -123,9 +123,12 @@ function RunPictures(props: {
   }
   const isOffered = (kind: PictureKind): boolean =>
     kinds().has(kind) || (kind === 'system' && hasStores(props.setup.run))
+  /** Beside the stage, a composed lab's `system` is its rules and one of its requests. */
+  const hasRules = (): boolean => props.besideStage && props.setup.run.header.system !== undefined
   const others = (): readonly PictureKind[] => {
     const [onStage] = labPictures(props.setup.run, kinds())
-    return pictureKinds.filter((kind) => kind !== onStage && isOffered(kind))
+    const rest = pictureKinds.filter((kind) => kind !== onStage && isOffered(kind))
+    return hasRules() ? [...new Set(['system' as const, ...rest])] : rest
   }
   const main = (): readonly PictureKind[] =>
     props.besideStage ? others().slice(0, 1) : staged(props.staging)
@@ -155,7 +158,7 @@ function RunPictures(props: {
         <For each={hasCode() ? [...tabs(), 'code' as const] : tabs()}>
           {(kind) => (
             <Tab
-              kind={kind}
+              kind={kind === 'system' && hasRules() ? 'rules' : kind}
               isChosen={kind === chosen()}
               choose={() => view.setPicture(kind === main()[0] ? undefined : kind)}
             />
@@ -163,6 +166,16 @@ function RunPictures(props: {
         </For>
       </div>
       <Switch fallback={<Stack kinds={shown()} setup={props.setup} open={props.open} />}>
+        <Match when={chosen() === 'system' && hasRules()}>
+          <systemParts.Show>
+            {({ SystemCards }) => (
+              <SystemCards
+                input={{ ...props.setup, moment: model.player.shown() }}
+                open={props.open}
+              />
+            )}
+          </systemParts.Show>
+        </Match>
         <Match when={chosen() === 'code' && props.code !== undefined}>
           <Dynamic component={props.code} />
         </Match>
@@ -210,11 +223,11 @@ function GroupPictures(props: {
 }
 
 function Tab(props: {
-  kind: PictureKind | 'code'
+  kind: PictureKind | 'code' | 'rules'
   isChosen: boolean
   choose: () => void
 }): JSX.Element {
-  const titles = () => ({ ...texts.pictures.kinds, code: texts.sequence.codeTab })
+  const titles = () => ({ ...texts.pictures.kinds, code: texts.sequence.codeTab, rules: texts.pictures.rules })
   return (
     <button
       type="button"

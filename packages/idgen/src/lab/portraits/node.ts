@@ -11,7 +11,7 @@ export function nodePortrait(view: IdNodeView): Portrait {
   if (view.isShard === true) return { boxes: [ordersBox(view)] }
   const { given: batches, uuids, workerId, isLeased } = view
   const bits = [...snowflakeRows(batches), ...uuidRows(uuids)]
-  const boxes = [...segmentBox(view), ...issuedBox(view)]
+  const boxes = [...segmentBox(view), ...issuedBoxes(view)]
   const dots = snowflakeDots(batches)
   const held: Span = {
     key: `${workerId}`,
@@ -71,16 +71,15 @@ function ordersBox({ given: batches, countsAlone }: IdNodeView): Box {
   }
 }
 
-/** The newest segment and counter ids. They stay in use after a crash. Ids of several sources name theirs. */
-function issuedBox({ given: batches }: IdNodeView): readonly Box[] {
+/** The newest segment and counter ids, which stay in use after a crash. Each source has a box, because each counts by itself. */
+function issuedBoxes({ given: batches }: IdNodeView): readonly Box[] {
   const isMixed = batches.some(({ kind }) => kind !== batches[0]?.kind)
-  const rows = batches
-    .filter(({ kind }) => kind !== 'snowflake')
-    .slice(-issuedMax)
-    .map(({ kind, ids }) => ({
-      name: countedText(ids),
-      unique: `${kind} ${ids[0]}`,
-      ...(isMixed && { value: { say: `kind-${kind}` } }),
-    }))
-  return rows.length === 0 ? [] : [{ title: { say: 'issued' }, rows, isDurable: true }]
+  return (['segment', 'counter'] as const).flatMap((source) => {
+    const rows = batches
+      .filter(({ kind }) => kind === source)
+      .slice(-issuedMax)
+      .map(({ ids }) => ({ name: countedText(ids), unique: `${source} ${ids[0]}` }))
+    const title = { say: isMixed ? `issued-${source}` : 'issued' }
+    return rows.length === 0 ? [] : [{ title, rows, isDurable: true }]
+  })
 }

@@ -12,7 +12,7 @@ import { latestOf, requestsAt, waterfallOf } from './waterfall.ts'
 export { GroupBar } from './group-bar.tsx'
 
 /** A composed lab's rules, the way of one request, and its groups, which `open` their own pictures. */
-export function Request(props: {
+export function SystemCards(props: {
   input: PictureInput
   open: (group: string) => void
 }): JSX.Element {

@@ -49,6 +49,8 @@ export const sentences: Sentences = {
   orders: 'Table of orders',
   order: 'order with ID {id}',
   issued: 'Issued IDs',
+  'issued-segment': 'Segment IDs',
+  'issued-counter': 'Counter IDs',
   counter: 'Counter',
   'in-memory': 'In memory',
   'on-disk': 'On disk',

@@ -49,6 +49,8 @@ export const sentences: Sentences = {
   orders: '订单表',
   order: 'ID 为 {id} 的订单',
   issued: '已发出的 ID',
+  'issued-segment': '号段 ID',
+  'issued-counter': '计数器 ID',
   counter: '计数器',
   'in-memory': '内存',
   'on-disk': '磁盘',

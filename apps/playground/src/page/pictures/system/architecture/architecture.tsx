@@ -3,8 +3,8 @@ import { createMemo, Index, type JSX, Show } from 'solid-js'
 import { keepEqual } from '../../../app/keep-equal.ts'
 import type { Moment } from '../../../playback/player.ts'
 import type { Rect } from '../../../stage/geometry.ts'
+import { createStageSize } from '../../../stage/size.ts'
 import type { PictureInput } from '../../picture-input.ts'
-import { createSize } from '../../size.ts'
 import { CardView } from './card-view.tsx'
 import { type Card, tiersOfCards } from './cards.ts'
 import { contentsOf } from './contents.ts'
@@ -20,7 +20,7 @@ const nowhere: Rect = { x: 0, y: 0, width: 0, height: 0 }
  * messages `moment`, which changes with every frame.
  */
 export function Architecture(props: { input: PictureInput; moment: Moment }): JSX.Element {
-  const [size, watch] = createSize()
+  const [size, watch] = createStageSize()
   const input = createMemo(() => props.input)
   const tiers = createMemo<readonly (readonly Card[])[]>((before) => {
     const { run, cast } = input()
@@ -51,7 +51,7 @@ export function Architecture(props: { input: PictureInput; moment: Moment }): JS
           )}
         </Index>
       </svg>
-      <Index each={cards()}>
+      <Index each={size().width > 0 ? cards() : []}>
         {(card, i) => (
           <Show when={contents()[i]}>
             {(shown) => <CardView card={card()} contents={shown()} area={areaOf(i)} />}

@@ -106,7 +106,7 @@ function roleOf({ run, moment }: PictureInput, { use }: Card, members: readonly 
   return used || (isBlank ? notes.slice(0, -1) : notes).join(' · ')
 }
 
-/** What a server holds, or else its latest answer to a client. */
+/** What a server holds. One that has no tables also shows its latest answer to a client. */
 function ownRows(
   input: PictureInput,
   { members: [id] }: Card,
@@ -114,10 +114,11 @@ function ownRows(
 ): readonly BoxRow[] {
   const { run, moment } = input
   const rows = rowsHeldBy(input, id)
-  if (rows.length > 0 || run.statusAt(id, moment.row) === 'down') return rows
+  const hasTables = rows.length > 0 && run.portraits.after(id, moment.row)?.boxes !== undefined
+  if (hasTables || run.statusAt(id, moment.row) === 'down') return rows
   const answer = recent.findLast(({ from, to }) => from === id && run.isClient(run.clientOf(to)))
-  if (answer === undefined) return []
-  return [{ name: systemTexts.lastAnswer, value: answer.glyph?.label ?? answer.name }]
+  if (answer === undefined) return rows
+  return [...rows, { name: systemTexts.lastAnswer, value: answer.glyph?.label ?? answer.name }]
 }
 
 /** A store with a leader holds what that holds. Other members hold their own rows, and each row says how many have it. */

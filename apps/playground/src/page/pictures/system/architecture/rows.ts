@@ -1,6 +1,6 @@
 /** What one server holds at a moment, as the rows of its card. */
 import type { NodeId } from '@lockstep/process'
-import type { BoxRow, Portrait } from '@lockstep/sim'
+import type { BoxRow, Label, Portrait } from '@lockstep/sim'
 import { countUpTo } from '../../../run/changes.ts'
 import type { PictureInput } from '../../picture-input.ts'
 import { systemTexts } from '../texts.ts'
@@ -16,8 +16,7 @@ export function rowsHeldBy(input: PictureInput, id: NodeId): readonly BoxRow[] {
   const isDown = run.statusAt(id, moment.row) === 'down'
   const stored = boxes.flatMap(({ title, rows, isDurable }, index) => {
     if (isDown && isDurable !== true) return []
-    // Cards have no room for the titles of boxes, so the rows of a further box carry its title.
-    return index === 0 ? rows : rows.map((row) => ({ note: title, ...row }))
+    return index === 0 ? rows : rows.map((row) => titled(title, row))
   })
   if (isDown) return stored
   const log = run.summaries.after(id, moment.row)?.log
@@ -36,6 +35,12 @@ export function rowsHeldBy(input: PictureInput, id: NodeId): readonly BoxRow[] {
     ...shownSpans.map((span) => ({ ...span, name: span.label })),
     ...newest.map(({ value }) => ({ name: value, note: systemTexts.latestId })),
   ]
+}
+
+/** Cards have no room for the titles of boxes, so rows carry them. A bare name becomes the title's value. */
+function titled(title: Label, row: BoxRow): BoxRow {
+  const isBare = row.value === undefined && row.note === undefined
+  return isBare ? { ...row, name: title, value: row.name } : { note: title, ...row }
 }
 
 /** The time that is left of the only thing with a TTL that a server holds. */
