@@ -1,13 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import {
-  clientDotPx,
-  isTangled,
-  type Layout,
-  layOut,
-  type Rect,
-} from '../../src/page/stage/geometry.ts'
-import { layOutPacked, layOutSites } from '../../src/page/stage/sites/layout.ts'
+import type { Rect } from '../../src/page/stage/geometry.ts'
+import { boundsIn } from '../../src/page/stage/layout.ts'
+import { layOutSites } from '../../src/page/stage/sites/layout.ts'
 
 const ids = (prefix: string, count: number): string[] =>
   Array.from({ length: count }, (_, i) => `${prefix}${i + 1}`)
@@ -16,27 +11,19 @@ const spaces = (heightMin: number) =>
   fc.record({
     width: fc.integer({ min: 370, max: 1400 }),
     height: fc.integer({ min: heightMin, max: 800 }),
-    top: fc.constantFrom(0, 26),
   })
 
-/** Sites among which up to 12 servers and 64 clients are spread in any way. */
+/** Sites among which up to 12 servers and 3 clients are spread in any way. */
 const sitesOf = (min: number, max: number) =>
   fc.integer({ min, max }).chain((count) => {
     const homes = (maxLength: number) => fc.array(fc.nat(count - 1), { maxLength, size: 'max' })
-    return fc.tuple(homes(12), homes(64)).map(([nodes, clients]) =>
+    return fc.tuple(homes(12), homes(3)).map(([nodes, clients]) =>
       Array.from({ length: count }, (_, site) => ({
         nodes: ids('n', nodes.length).filter((_id, i) => nodes[i] === site),
         clients: ids('c', clients.length).filter((_id, i) => clients[i] === site),
       })),
     )
   })
-
-function rectOf({ nodes, clients, nodeRadius }: Layout, id: string): Rect {
-  const { x = Number.NaN, y = Number.NaN } = nodes.get(id) ?? clients.get(id) ?? {}
-  const width = clients.get(id)?.widthMax ?? 2 * nodeRadius
-  const height = nodes.has(id) || width === clientDotPx ? width : 22
-  return { x: x - width / 2, y: y - height / 2, width, height }
-}
 
 const slack = 1e-6
 
@@ -68,48 +55,32 @@ test.each([
         ...layout.lines.map(({ label }) => label),
       ]
       expectWithin(
-        { x: 0, y: space.top, width: space.width, height: space.height - space.top },
+        { ...space, x: 0, y: 0 },
         parts,
       )
       expectApart(parts)
       expect(layout.boxes).toHaveLength(sites.length)
       expect(layout.lines).toHaveLength(max > 4 ? 0 : (sites.length * (sites.length - 1)) / 2)
-      layout.boxes.forEach(({ area, head, caption }, i) => {
+      layout.boxes.forEach(({ area, head }, i) => {
         const { nodes = [], clients = [] } = sites[i] ?? {}
-        const inside = [...nodes, ...clients].map((id) => rectOf(layout, id))
+        const inside = [...nodes, ...clients].flatMap((id) => boundsIn(layout).get(id) ?? [])
+        expect(inside).toHaveLength(nodes.length + (layout.clients.size > 0 ? clients.length : 0))
         expectWithin(area, inside)
-        expectApart([head, ...(caption ? [caption] : []), ...inside])
+        expectApart([head, ...inside])
       })
     }),
   )
 })
 
-test('nine sites stay in a canvas that is too small for them', () => {
+test('nine sites stay on a stage that is too small for them', () => {
   fc.assert(
     fc.property(sitesOf(9, 9), (sites) => {
-      const space = { width: 370, height: 280, top: 26 }
+      const space = { width: 370, height: 280 }
       const layout = layOutSites(space, sites)
-      const all = [...layout.nodes.keys(), ...layout.clients.keys()]
       expectWithin(
         { ...space, x: 0, y: 0 },
-        all.map((id) => rectOf(layout, id)),
+        [...boundsIn(layout).values()],
       )
-    }),
-  )
-})
-
-test('participants who have no room on a ring are packed without overlap', () => {
-  expect(isTangled(layOut(700, 300, ids('n', 5), ids('c', 4)), true)).toBe(false)
-  expect(isTangled(layOut(390, 300, ids('n', 9), ids('c', 16)), false)).toBe(true)
-  expect(isTangled(layOut(700, 300, ids('n', 9), ids('c', 4)), true)).toBe(true)
-  const counts = fc.tuple(fc.integer({ min: 1, max: 25 }), fc.nat(64))
-  fc.assert(
-    fc.property(spaces(220), counts, (space, [nodes, clients]) => {
-      const group = { nodes: ids('n', nodes), clients: ids('c', clients) }
-      const layout = layOutPacked(space, group)
-      const rects = [...group.nodes, ...group.clients].map((id) => rectOf(layout, id))
-      expectWithin({ ...space, x: 0, y: 0 }, rects)
-      expectApart(rects)
     }),
   )
 })

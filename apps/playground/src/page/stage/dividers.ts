@@ -30,7 +30,9 @@ export function dividersOf(
   return groups.slice(0, -1).map((group) => {
     const inside = boundsOf(group)
     const outside = boundsOf(groups.filter((other) => other !== group).flat())
-    const line = separatingLine(inside, outside, size)
+    const line =
+      separatingLine(inside, outside, size) ??
+      separatingLine(inside.map(coreOf), outside.map(coreOf), size)
     if (line !== undefined) return { group, line, outlines: [], handle: within(line.to, size) }
     const outlines = inside.map((one) => inset(one, -outlinePx))
     const { x = 0, y = 0, width = 0, height = 0 } = outlines[0] ?? {}
@@ -41,6 +43,11 @@ export function dividersOf(
     }
     return { group, line, outlines, handle: within(handle, size) }
   })
+}
+
+/** The middle of a shape. Among close neighbours a line may cross the rest. */
+function coreOf({ x, y, width, height }: Rect): Rect {
+  return { x: x + width / 4, y: y + height / 4, width: width / 2, height: height / 2 }
 }
 
 /** The line through the widest gap between two sets of shapes. Each is the ellipse within its rectangle. */

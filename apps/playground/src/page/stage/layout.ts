@@ -37,28 +37,30 @@ const rimPx = 10
 const marginPx = 8
 /** Below this width the clients stand above the ring, and not beside it. */
 const narrowPx = 560
-/** A ring is at most this many times as wide as high, unless its nodes need more. */
-const aspectRatio = 2
+/** A ring is at most this many times as wide as high. It gets flatter before its nodes lose their logs or a line. */
+const aspectRatios = [2.2, 3, 4, Number.POSITIVE_INFINITY]
 const ellipsePieces = 360
 
 /** From the most to the least legible. */
-const nodeSizes: readonly NodeSize[] = [
+const sizesWithLog: readonly NodeSize[] = [
   ...[50, 46, 42].map((radius) => ({ radius, cells: 3 })),
   ...[42, 38, 35].map((radius) => ({ radius, cells: 2 })),
   { radius: 35, cells: 1 },
-  ...[50, 46, 42, 38, 35, 30, 26, 22, 18, 14, 10].map((radius) => ({ radius, cells: 0 })),
 ]
+const largeSizes = [50, 46, 42, 38, 35].map((radius) => ({ radius, cells: 0 }))
+const smallSizes = [30, 26, 22, 18, 14, 10].map((radius) => ({ radius, cells: 0 }))
 
 /** Fills an area with a ring of the largest nodes that keep their distance. */
 export function layOut(size: Size, { nodes, clients }: Participants, hasLogs: boolean): Layout {
   const [places, area] = placeClients(clients.length, inset({ ...size, x: 0, y: 0 }, marginPx))
   let layout: Layout = { radius: 0, cells: 0, nodes: new Map(), clients: zip(clients, places) }
-  for (const nodeSize of nodeSizes.filter(({ cells }) => hasLogs || cells === 0))
-    for (const ratio of [aspectRatio, Number.POSITIVE_INFINITY]) {
-      const centres = ring(nodes.length, area, nodeSize, ratio)
-      layout = { ...layout, ...nodeSize, nodes: zip(nodes, centres) }
-      if (fits(centres, area, nodeSize)) return layout
-    }
+  for (const sizes of [hasLogs ? sizesWithLog : [], largeSizes, ...smallSizes.map((one) => [one])])
+    for (const ratio of aspectRatios)
+      for (const nodeSize of sizes) {
+        const centres = ring(nodes.length, area, nodeSize, ratio)
+        layout = { ...layout, ...nodeSize, nodes: zip(nodes, centres) }
+        if (fits(centres, area, nodeSize)) return layout
+      }
   return layout
 }
 

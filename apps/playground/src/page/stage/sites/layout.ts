@@ -52,7 +52,10 @@ function stylesFrom(largest: number, least: number, rest: Omit<NodeStyle, 'radiu
   }))
 }
 
-/** Places the sites in their order. All nodes have one size, and a box is as wide as its site needs. */
+/**
+ * Places the sites in their order. All nodes have one size, and a box is as wide as its site needs. Clients are left
+ * out if they have no room.
+ */
 export function layOutSites({ width, height }: Size, sites: readonly Participants[]): SiteLayout {
   const canvas = inset({ x: 0, y: 0, width, height }, marginPx)
   const isLined = sites.length <= linedMax
@@ -69,6 +72,8 @@ export function layOutSites({ width, height }: Size, sites: readonly Participant
     row.map((site) => widthFor(site, inner, style, roomIn(row) / row.length, roomIn(row)))
   const style =
     styles.find((one) => rows.every((row) => sum(widthsOf(row, one)) <= roomIn(row))) ?? smallest
+  if (style === smallest && sites.some(({ clients }) => clients.length > 0))
+    return layOutSites({ width, height }, sites.map((site) => ({ ...site, clients: [] })))
   const placed = rows.flatMap((row, i) => {
     const needs = widthsOf(row, style)
     const widths = needs.map((need) => (need * roomIn(row)) / sum(needs))
