@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Rect } from '../../src/page/stage/geometry.ts'
-import { boundsIn } from '../../src/page/stage/layout.ts'
+import { boundsIn, type Layout } from '../../src/page/stage/layout.ts'
 import { layOutSites } from '../../src/page/stage/sites/layout.ts'
 
 const ids = (prefix: string, count: number): string[] =>
@@ -24,6 +24,13 @@ const sitesOf = (min: number, max: number) =>
       })),
     )
   })
+
+function rectOf(layout: Layout, id: string): Rect | undefined {
+  const { radius } = layout
+  const at = layout.nodes.get(id)
+  if (at === undefined) return boundsIn(layout).get(id)
+  return { x: at.x - radius, y: at.y - radius, width: 2 * radius, height: 2 * radius }
+}
 
 const slack = 1e-6
 
@@ -54,16 +61,13 @@ test.each([
         ...layout.boxes.map(({ area }) => area),
         ...layout.lines.map(({ label }) => label),
       ]
-      expectWithin(
-        { ...space, x: 0, y: 0 },
-        parts,
-      )
+      expectWithin({ ...space, x: 0, y: 0 }, parts)
       expectApart(parts)
       expect(layout.boxes).toHaveLength(sites.length)
       expect(layout.lines).toHaveLength(max > 4 ? 0 : (sites.length * (sites.length - 1)) / 2)
       layout.boxes.forEach(({ area, head }, i) => {
         const { nodes = [], clients = [] } = sites[i] ?? {}
-        const inside = [...nodes, ...clients].flatMap((id) => boundsIn(layout).get(id) ?? [])
+        const inside = [...nodes, ...clients].flatMap((id) => rectOf(layout, id) ?? [])
         expect(inside).toHaveLength(nodes.length + (layout.clients.size > 0 ? clients.length : 0))
         expectWithin(area, inside)
         expectApart([head, ...inside])
@@ -77,10 +81,7 @@ test('nine sites stay on a stage that is too small for them', () => {
     fc.property(sitesOf(9, 9), (sites) => {
       const space = { width: 370, height: 280 }
       const layout = layOutSites(space, sites)
-      expectWithin(
-        { ...space, x: 0, y: 0 },
-        [...boundsIn(layout).values()],
-      )
+      expectWithin({ ...space, x: 0, y: 0 }, [...boundsIn(layout).values()])
     }),
   )
 })

@@ -1,6 +1,15 @@
 /** How a partition is drawn: as a line between its groups, or else as outlines. */
 import type { NodeId } from '@lockstep/process'
-import { centreOf, inset, type Point, type Rect, type Segment, type Size } from './geometry.ts'
+import {
+  centreOf,
+  inset,
+  lengthOf,
+  type Point,
+  pointOn,
+  type Rect,
+  type Segment,
+  type Size,
+} from './geometry.ts'
 
 /** What sets one group apart from all other participants. */
 export interface Divider {
@@ -17,6 +26,9 @@ const directions = 120
 const uprightBonusPx = 40
 /** A button stays this far from the edges. */
 const handleInset: Size = { width: 48, height: 22 }
+/** The bottom right corner, which has the Lab's button that adds a node. */
+const corner: Size = { width: 210, height: 56 }
+const handlePlaces = 200
 const outlinePx = 4
 
 /** A divider for each group but the last. `bounds` has the rectangle of each participant. */
@@ -33,7 +45,7 @@ export function dividersOf(
     const line =
       separatingLine(inside, outside, size) ??
       separatingLine(inside.map(coreOf), outside.map(coreOf), size)
-    if (line !== undefined) return { group, line, outlines: [], handle: within(line.to, size) }
+    if (line !== undefined) return { group, line, outlines: [], handle: handleOn(line, size) }
     const outlines = inside.map((one) => inset(one, -outlinePx))
     const { x = 0, y = 0, width = 0, height = 0 } = outlines[0] ?? {}
     const below = y + height + handleInset.height
@@ -83,6 +95,15 @@ function across(normal: Point, offset: number, { width, height }: Size): Segment
   ].filter(({ x, y }) => x >= 0 && x <= width && y >= 0 && y <= height)
   const to = others.at(-1)
   return from && to && { from, to }
+}
+
+/** The place on a line that is nearest to its end, and has room for a button. */
+function handleOn(line: Segment, size: Size): Point {
+  const hasRoom = ({ x, y }: Point): boolean =>
+    lengthOf({ from: { x, y }, to: within({ x, y }, size) }) === 0 &&
+    (x < size.width - corner.width || y < size.height - corner.height)
+  const places = Array.from({ length: handlePlaces }, (_, i) => pointOn(line, 1 - i / handlePlaces))
+  return places.find(hasRoom) ?? within(line.from, size)
 }
 
 function within({ x, y }: Point, { width, height }: Size): Point {

@@ -31,7 +31,7 @@ export interface Participants {
 
 /** The style sheet gives clients and log cells at most these sizes, margins included. */
 export const clientSize: Size = { width: 88, height: 30 }
-const cellSize: Size = { width: 58, height: 26 }
+const cellSize: Size = { width: 67, height: 26 }
 /** The room around a node for a leader's second ring and the timer's arc. */
 const rimPx = 10
 const marginPx = 8
@@ -139,7 +139,7 @@ export function ring(count: number, area: Rect, size: NodeSize, ratio: number): 
 export function fits(centres: readonly Point[], area: Size, size: NodeSize): boolean {
   const bounds = centres.map((centre) => boundsOf(centre, size))
   const isApart = (from: Point, to: Point): boolean =>
-    lengthOf({ from, to }) >= 2.6 * size.radius + 2 * rimPx &&
+    lengthOf({ from, to }) >= 2.9 * size.radius + 2 * rimPx &&
     (size.cells === 0 || !overlap(boundsOf(from, size), boundsOf(to, size)))
   return (
     bounds.every(({ width, height }) => width < area.width && height < area.height) &&
@@ -157,7 +157,10 @@ function onEllipse(count: number, width: number, height: number): readonly Point
     return perimeter
   })
   return Array.from({ length: count }, (_, i) => {
-    const angle = angleOf(arcs.findIndex((arc) => arc > (perimeter * i) / count + 1e-6))
+    const wanted = (perimeter * i) / count
+    const piece = arcs.findIndex((arc) => arc > wanted)
+    const [before = 0, after = 1] = [arcs[piece - 1], arcs[piece]]
+    const angle = angleOf(piece + (wanted - before) / (after - before))
     return { x: Math.sin(angle), y: -Math.cos(angle) }
   })
 }

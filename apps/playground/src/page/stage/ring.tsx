@@ -45,6 +45,20 @@ export function Ring(props: RingProps): JSX.Element {
           )}
         </Index>
       </svg>
+      <svg class="ring-messages" aria-hidden="true">
+        <Index each={props.timers}>
+          {(timer) => (
+            <circle
+              class="timer"
+              r={props.layout.radius + arcPx}
+              pathLength="1"
+              stroke-dasharray={`${timer().left} 1`}
+              transform={transformOf(centreOf(timer().id), -90)}
+            />
+          )}
+        </Index>
+        <Index each={messages()}>{(message) => <Message message={message()} />}</Index>
+      </svg>
       <For each={[...props.layout.nodes.keys()]}>
         {(id) => (
           <Show when={props.participants.get(id)}>
@@ -67,18 +81,6 @@ export function Ring(props: RingProps): JSX.Element {
         )}
       </For>
       <svg class="ring-messages" aria-hidden="true">
-        <Index each={props.timers}>
-          {(timer) => (
-            <circle
-              class="timer"
-              r={props.layout.radius + arcPx}
-              pathLength="1"
-              stroke-dasharray={`${timer().left} 1`}
-              transform={transformOf(centreOf(timer().id), -90)}
-            />
-          )}
-        </Index>
-        <Index each={messages()}>{(message) => <Message message={message()} />}</Index>
         <Index each={placeLabels(messages(), props.layout, props.width)}>
           {(label) => (
             <text x={label().x} y={label().y}>
@@ -148,6 +150,9 @@ function Link(props: { link: ShownLink; route: Segment }): JSX.Element {
 /** A glyph, or the cross of a lost message. One that runs into a cut has no link, so it leaves a trail. */
 function Message(props: { message: PlacedMessage }): JSX.Element {
   const isLost = (): boolean => props.message.cross !== undefined
+  // A turned square would be a diamond.
+  const isTurned = (): boolean =>
+    !isLost() && !['square', 'diamond'].includes(props.message.glyph?.shape ?? '')
   return (
     <g style={{ color: epochVariable(props.message.glyph?.epoch) }} opacity={props.message.cross}>
       <Show when={props.message.loss === 'cut'}>
@@ -155,7 +160,7 @@ function Message(props: { message: PlacedMessage }): JSX.Element {
       </Show>
       <path
         class={isLost() ? 'cross' : 'glyph'}
-        transform={transformOf(props.message.at, isLost() ? 0 : props.message.heading)}
+        transform={transformOf(props.message.at, isTurned() ? props.message.heading : 0)}
         d={
           isLost() ? 'M-6-6L6 6M6-6L-6 6' : glyphPath(props.message.glyph?.shape ?? 'disc', glyphPx)
         }

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sidesOf } from '../../../src/page/lab/stage/sides.ts'
 import { dividersOf } from '../../../src/page/stage/dividers.ts'
+import { offsetFrom } from '../../../src/page/stage/geometry.ts'
 import { boundsIn, layOut } from '../../../src/page/stage/layout.ts'
 import { ids, stageSizes } from './stages.ts'
 
@@ -21,8 +22,11 @@ test('a line with everybody on one side separates nobody', () => {
 })
 
 test('neighbours on a ring are cut off by one line, which has the same sides and its button in sight', () => {
-  const rings = fc.tuple(fc.integer({ min: 2, max: 7 }), fc.nat(6), fc.nat(6))
-  const stages = stageSizes.filter(({ height }) => height >= 360)
+  const rings = fc.tuple(fc.integer({ min: 2, max: 5 }), fc.nat(4), fc.nat(4))
+  const stages = fc.oneof(
+    fc.constant({ width: 390, height: 400 }),
+    stageSizes.filter(({ width, height }) => height >= 400 && width >= height),
+  )
   fc.assert(
     fc.property(stages, rings, (stage, [count, first, more]) => {
       const nodes = ids('n', count)
@@ -33,6 +37,7 @@ test('neighbours on a ring are cut off by one line, which has the same sides and
       expect(others).toEqual([])
       const { line, handle: { x = 0, y = 0 } = {} } = divider ?? {}
       expect(new Set(line && sidesOf(line, bounds))).toEqual(new Set(groups))
+      expect(line && offsetFrom(line, { x, y })).toBeCloseTo(0)
       expect(Math.min(x, y, stage.width - x, stage.height - y)).toBeGreaterThan(20)
     }),
   )

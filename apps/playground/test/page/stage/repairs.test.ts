@@ -18,7 +18,7 @@ async function after(...faults: readonly Fault[]) {
     seed: 1,
     nodes: 5,
     work: {
-      script: ['c1', 'c2'].map((client) => ({ at: 0, client, op: { f: 'get', key: 'x' } })),
+      script: [0, 1].map((client) => [client, 0, { type: 'get', key: 'x' }] as const),
       timeoutMs: 100,
     },
     faults: faults.map((fault, i) => ({ ...fault, at: 10 + i })),
