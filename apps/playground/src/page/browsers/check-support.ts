@@ -22,6 +22,8 @@ const optional: readonly (readonly [file: RegExp, features: readonly string[]])[
   [/\.css$/, ['text-wrap', 'text-wrap: balance', '@page', 'break-after: avoid']],
   // Without it, a lesson's pictures keep their size, and only scroll to their subject.
   [/\.css$/, ['zoom']],
+  // Without it, a list in the Lab's bar is as wide as its longest option.
+  [/\.css$/, ['field-sizing', 'field-sizing: content']],
 ]
 
 /** A feature that one of the oldest browsers lacks, and the file that uses it. */
