@@ -54,10 +54,7 @@ test.each([
         ...layout.boxes.map(({ area }) => area),
         ...layout.lines.map(({ label }) => label),
       ]
-      expectWithin(
-        { ...space, x: 0, y: 0 },
-        parts,
-      )
+      expectWithin({ ...space, x: 0, y: 0 }, parts)
       expectApart(parts)
       expect(layout.boxes).toHaveLength(sites.length)
       expect(layout.lines).toHaveLength(max > 4 ? 0 : (sites.length * (sites.length - 1)) / 2)
@@ -77,10 +74,7 @@ test('nine sites stay on a stage that is too small for them', () => {
     fc.property(sitesOf(9, 9), (sites) => {
       const space = { width: 370, height: 280 }
       const layout = layOutSites(space, sites)
-      expectWithin(
-        { ...space, x: 0, y: 0 },
-        [...boundsIn(layout).values()],
-      )
+      expectWithin({ ...space, x: 0, y: 0 }, [...boundsIn(layout).values()])
     }),
   )
 })

@@ -11,18 +11,10 @@ import {
   type PictureInput,
   setupOf,
 } from '../../src/page/pictures/picture-input.ts'
-import {
-  callsOf,
-  cardsOf,
-  clientsBox,
-  tiersOfGroups,
-} from '../../src/page/pictures/system/calls.ts'
-import {
-  arrowsOf,
-  heldByEnsemble,
-  linesOf,
-  membersOf,
-} from '../../src/page/pictures/system/parts.ts'
+import { tiersOfCards } from '../../src/page/pictures/system/architecture/cards.ts'
+import { contentsOf } from '../../src/page/pictures/system/architecture/contents.ts'
+import { recentFlights, usedLinks } from '../../src/page/pictures/system/architecture/traffic.ts'
+import { membersOf } from '../../src/page/pictures/system/parts.ts'
 import { rulesAt } from '../../src/page/pictures/system/rules.ts'
 import {
   evidenceOf,
@@ -30,7 +22,6 @@ import {
   requestsAt,
   slowestOf,
   waterfallOf,
-  waysOf,
 } from '../../src/page/pictures/system/waterfall.ts'
 import { libraryOf } from '../../src/session/library.ts'
 import lab from '../composed-lab.ts'
@@ -61,73 +52,9 @@ const atMs = (ms: number): PictureInput => inputAt(whole.run.rowAt(ms * 1000))
 const atEnd = (): PictureInput => inputAt(whole.run.length - 1)
 const groups = () => whole.run.header.system?.groups ?? []
 
-describe('the layout of an architecture', () => {
-  const systems = fc
-    .array(fc.tuple(fc.uniqueArray(fc.nat(8)), fc.integer({ min: 1, max: 3 })), {
-      minLength: 1,
-      maxLength: 9,
-    })
-    .map((all) =>
-      all.map(([called, size], i) => ({
-        name: `g${i}`,
-        calls: called.flatMap((other) => (other < all.length ? [`g${other}`] : [])),
-        members: Array.from({ length: size }, (_, n) => `g${i}n${n}`),
-      })),
-    )
-  const stars = systems.map((all) =>
-    all.map((one, i) => ({ ...one, calls: i === 0 ? all.slice(1).map(({ name }) => name) : [] })),
-  )
-
-  test('gives each box one place and the clients an arrow, whoever calls whom', () => {
-    fc.assert(
-      fc.property(fc.oneof(systems, stars), (parts) => {
-        const tiers = tiersOfGroups(parts)
-        const cards = cardsOf(parts)
-        expect(tiers.flat().toSorted()).toEqual([clientsBox, ...cards.map(({ name }) => name)])
-        expect(cards.flatMap(({ members }) => members)).toEqual(
-          parts.flatMap(({ members }) => members),
-        )
-        expect(tiers[0]).toEqual([clientsBox])
-        expect(callsOf(parts)[0]?.from).toBe(clientsBox)
-      }),
-    )
-  })
-
-  test('has a card for each replica of a service, and all stores after them', () => {
-    const stores = ['a', 'b', 'c', 'd', 'e'].map((name) => ({
-      name,
-      members: [`${name}1`, `${name}2`],
-    }))
-    const names = stores.map(({ name }) => name)
-    const parts = [{ name: 's', members: ['s1', 's2'], calls: names }, ...stores]
-    expect(tiersOfGroups(parts)).toEqual([[clientsBox], ['s s1', 's s2'], names])
-    expect(callsOf(cardsOf(parts)).map(({ from, to }) => `${from}>${to}`)).toEqual([
-      '>s s1',
-      '>s s2',
-      ...['s s1', 's s2'].flatMap((from) => names.map((to) => `${from}>${to}`)),
-    ])
-  })
-
-  test('numbers the arrows of the replica that did each part', () => {
-    const cards = cardsOf([
-      { name: 's', members: ['s1', 's2'], calls: ['queue', 'db'] },
-      { name: 'queue', members: ['q'] },
-      { name: 'db', members: ['d'] },
-    ])
-    const taken = (...bars) =>
-      waysOf(
-        bars.map(([group, node]) => ({ group, node })),
-        callsOf(cards),
-        cards,
-      ).map(({ from, to }) => `${from}>${to}`)
-    expect(taken(['s', 's2'], ['queue', 's2'], ['db', 's1'])).toEqual([
-      '>s s2',
-      's s2>queue',
-      's s1>db',
-    ])
-    expect(taken(['s', 's2'], ['db', 'd'])).toEqual(['>s s2', 's s2>db'])
-  })
-})
+const cards = () => tiersOfCards(whole.run, whole.run.everyNode).flat()
+const cardAt = (ms: number, member: string) =>
+  contentsOf(atMs(ms), cards(), []).find(({ members }) => members.some(({ id }) => id === member))
 
 describe('the picture of a composed lab', () => {
   test('is its architecture by default', () => {
@@ -147,50 +74,39 @@ describe('the picture of a composed lab', () => {
     expect(tables[1]?.lines[0]?.cells.at(-1)?.stamp).toBe('t2')
   })
 
-  test('shows cut links on the arrows and within a group', () => {
-    const input = atMs(1890)
-    expect(arrowsOf(input, groups()).map(({ to, cut }) => `${to} ${cut}`)).toEqual([
-      'service none',
-      'zookeeper some',
-      'raft none',
-      'counter all',
+  test('has a card for each replica of a service, and one for each store', () => {
+    const tiers = tiersOfCards(whole.run, whole.run.everyNode)
+    expect(tiers.map((tier) => tier.map(({ members }) => members.join(' ')))).toEqual([
+      ['s1', 's2'],
+      ['z1 z2 z3', 'r1 r2 r3 r4 r5', 'counter'],
     ])
+  })
+
+  test('shows a link as cut only if all that it stands for are, and marks the member', () => {
+    const input = atMs(1890)
+    const { run, moment } = input
+    const numbers = new Map(cards().flatMap(({ members }, i) => members.map((id) => [id, i])))
+    const links = usedLinks(run, moment.row, recentFlights(run, moment.row), numbers)
+    const cut = links.filter(({ isCut }) => isCut).map(({ to }) => cards()[to]?.members[0])
+    // Only one of the services talks to z1.
+    expect(cut.toSorted()).toEqual(['counter', 'counter', 'z1'])
+    expect(cardAt(1890, 'z1')).toMatchObject({
+      role: '2 of 3 available',
+      members: [{ condition: 'cutOff' }, { condition: 'up' }, { condition: 'up' }],
+    })
     const members = groups().flatMap((group) => membersOf(input, group))
     expect(members.filter(({ isCutOff }) => isCutOff).map(({ id }) => id)).toEqual(['z1'])
   })
 
-  test('lights an arrow while its message is in flight', () => {
-    const flight = whole.run.flights.all.find(({ name }) => name === 'Count')
-    const isBusy = (row = 0) => arrowsOf(inputAt(row), groups()).at(-1)?.isBusy
-    expect([isBusy((flight?.row ?? 0) - 1), isBusy(flight?.row)]).toEqual([false, true])
-  })
-
   test('shows what a single server holds, until it crashes', () => {
-    const rowsAt = (ms: number) =>
-      groups().flatMap((group) => membersOf(atMs(ms), group).flatMap(({ rows }) => rows))
-    expect(rowsAt(890)).toMatchObject([{ name: 'count' }])
-    expect(rowsAt(915)).toEqual([])
+    expect(cardAt(890, 'counter')?.rows).toMatchObject([{ name: 'count' }])
+    expect(cardAt(915, 'counter')).toMatchObject({ condition: 'down', rows: [] })
   })
 
-  test('shows how far the log of an ensemble is committed, and in which term', () => {
-    const raft = groups().find(({ name }) => name === 'raft')
-    const heldAt = (ms: number) => heldByEnsemble(atMs(ms), raft, 2)
-    expect(heldAt(1200).map(({ name }) => name)).toEqual(['log entries', 'term 1'])
-    expect(heldAt(2500).map(({ name }) => name)).toEqual(['log entries', 'term 2'])
-    expect(Number(heldAt(2500)[0].value)).toBeGreaterThan(Number(heldAt(1200)[0].value))
-  })
-
-  test("keeps a long box's totals with their notes, its wrong rows and its newest ones", () => {
-    const rows = 'a b c d e f g'.split(' ').map((name) => ({
-      name,
-      isWrong: name === 'd',
-      ...(name === 'a' && { note: 'note' }),
-    }))
-    const shown = (count: number) => linesOf([{ title: '', rows }], count).map(({ name }) => name)
-    expect([shown(2), shown(5)]).toEqual([
-      ['a', 'note'],
-      ['a', 'note', 'b', 'd', 'g'],
-    ])
+  test('shows how far the log of an ensemble is committed, or that it has no leader', () => {
+    const entriesAt = (ms: number) => Number(cardAt(ms, 'r1')?.rows[0]?.value)
+    expect(entriesAt(2500)).toBeGreaterThan(entriesAt(1200))
+    expect(cardAt(1320, 'r1')?.rows).toMatchObject([{ name: 'no leader' }])
   })
 
   test('hides a verdict until its moment', () => {

@@ -43,11 +43,16 @@ export function caseNameOf(lab: Lab, scenario: ResolvedScenario): string {
   const blank = newExperiment(lab)
   const opened = writeOut(lab, preset ? withOpenedPreset(lab, blank, preset) : blank)
   const usual = valuesIn(lab, opened)
-  const unmixed = valuesIn(lab, { ...opened, ...(opened.load && { load: { ...opened.load, mix: {} } }) })
+  const unmixed = valuesIn(lab, {
+    ...opened,
+    ...(opened.load && { load: { ...opened.load, mix: {} } }),
+  })
   const own = valuesIn(lab, scenario)
   const changes = [...new Set([...own.keys(), ...usual.keys()])]
     // A switch that is left out is off.
-    .filter((key) => [usual, unmixed].every((one) => (own.get(key) ?? 'false') !== (one.get(key) ?? 'false')))
+    .filter((key) =>
+      [usual, unmixed].every((one) => (own.get(key) ?? 'false') !== (one.get(key) ?? 'false')),
+    )
     .sort()
     .map((key) => `${key}=${own.get(key) ?? ''}`)
   const faults = scenario.faults.toSorted(

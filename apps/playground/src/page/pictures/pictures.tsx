@@ -227,7 +227,11 @@ function Tab(props: {
   isChosen: boolean
   choose: () => void
 }): JSX.Element {
-  const titles = () => ({ ...texts.pictures.kinds, code: texts.sequence.codeTab, rules: texts.pictures.rules })
+  const titles = () => ({
+    ...texts.pictures.kinds,
+    code: texts.sequence.codeTab,
+    rules: texts.pictures.rules,
+  })
   return (
     <button
       type="button"

@@ -5,7 +5,8 @@ import type { Size } from './geometry.ts'
 export function createStageSize(): [Accessor<Size>, (element: HTMLElement) => void] {
   const [size, setSize] = createSignal<Size>({ width: 0, height: 0 })
   const sizes = new ResizeObserver((entries) => {
-    for (const { contentRect } of entries) setSize({ width: contentRect.width, height: contentRect.height })
+    for (const { contentRect } of entries)
+      setSize({ width: contentRect.width, height: contentRect.height })
   })
   onCleanup(() => sizes.disconnect())
   return [size, (element) => sizes.observe(element)]

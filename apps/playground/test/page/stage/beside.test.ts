@@ -12,7 +12,9 @@ test('a popover is in the window, and does not cover its participant', () => {
       const anchor = { x: right * (width - 100), y: down * (height - 100), width: 100, height: 100 }
       const { x, y } = beside(anchor, popover, { x: 0, y: 0, width, height })
       expect(overlap({ ...popover, x, y }, anchor)).toBe(false)
-      expect(Math.min(x, y, width - x - popover.width, height - y - popover.height)).toBeGreaterThan(0)
+      expect(
+        Math.min(x, y, width - x - popover.width, height - y - popover.height),
+      ).toBeGreaterThan(0)
     }),
   )
 })

@@ -26,8 +26,11 @@ test.for([
   { width: 1045, height: 470, count: 7, cells: 3 },
   { width: 390, height: 360, count: 3, cells: 3 },
   { width: 390, height: 360, count: 5, cells: 1 },
-])('$count nodes in $width × $height show their term and their log', ({ count, cells, ...size }) => {
-  const layout = layOut(size, { nodes: ids('n', count), clients: [] }, true)
-  expect(layout.radius).toBeGreaterThanOrEqual(35)
-  expect(layout.cells).toBeGreaterThanOrEqual(cells)
-})
+])(
+  '$count nodes in $width × $height show their term and their log',
+  ({ count, cells, ...size }) => {
+    const layout = layOut(size, { nodes: ids('n', count), clients: [] }, true)
+    expect(layout.radius).toBeGreaterThanOrEqual(35)
+    expect(layout.cells).toBeGreaterThanOrEqual(cells)
+  },
+)

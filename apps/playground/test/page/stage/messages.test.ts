@@ -76,8 +76,12 @@ test('the messages of a held link wait in a queue, however long they are held', 
 
 test('of a thousand messages a second, few are shown, and each moves on slowly', () => {
   const rows = delivered(1000)
-  const [before = [], after = []] = [600_000, 650_000].map((at) => shownAt(rows, at, followableMessages))
+  const [before = [], after = []] = [600_000, 650_000].map((at) =>
+    shownAt(rows, at, followableMessages),
+  )
   expect(before.length).toBeOneOf([1, 2])
-  expect(after.map(({ flight }) => flight.sentAt)).toEqual(before.map(({ flight }) => flight.sentAt))
+  expect(after.map(({ flight }) => flight.sentAt)).toEqual(
+    before.map(({ flight }) => flight.sentAt),
+  )
   expect(after[0]?.share).toBeGreaterThan(before[0]?.share ?? 1)
 })

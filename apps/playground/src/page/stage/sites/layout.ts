@@ -73,7 +73,10 @@ export function layOutSites({ width, height }: Size, sites: readonly Participant
   const style =
     styles.find((one) => rows.every((row) => sum(widthsOf(row, one)) <= roomIn(row))) ?? smallest
   if (style === smallest && sites.some(({ clients }) => clients.length > 0))
-    return layOutSites({ width, height }, sites.map((site) => ({ ...site, clients: [] })))
+    return layOutSites(
+      { width, height },
+      sites.map((site) => ({ ...site, clients: [] })),
+    )
   const placed = rows.flatMap((row, i) => {
     const needs = widthsOf(row, style)
     const widths = needs.map((need) => (need * roomIn(row)) / sum(needs))
