@@ -46,7 +46,7 @@ export class LiveFeed {
       emulation === undefined ? 0 : 1000 * emulationOf(to, emulation).link(from).delayMs,
     )
     this.send = send
-    this.#rows = new RowsBuilder(lab.views, 0)
+    this.#rows = new RowsBuilder(lab.views, 0, lab.form)
     this.#trace = new LiveTrace(this.startedAt, (event) => this.#onRow(event))
   }
 

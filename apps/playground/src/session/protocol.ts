@@ -1,4 +1,4 @@
-import type { Fact, Fault, Milliseconds, NodeId, Verdict } from '@lockstep/process'
+import type { Fact, Fault, Milliseconds, NodeId, Verdict, WordedFact } from '@lockstep/process'
 import type { TracedRun } from '@lockstep/patterns/lab'
 import type { JavaRecording } from '../traced/recording.ts'
 import type {
@@ -188,6 +188,8 @@ export type FromSession =
       readonly end: number
       readonly marks: Readonly<Record<string, number>>
       readonly harm?: Harm
+      /** Why a simulation was violated, if its lab can tell. */
+      readonly cause?: WordedFact
       readonly live?: LiveStanding
     }
   | {

@@ -178,7 +178,7 @@ export class Simulation {
   #open(fromRow: number): void {
     const { lab, request, scenario, send, editing } = this.#options
     this.#fromRow = fromRow
-    this.#rows = new RowsBuilder(lab.views, fromRow)
+    this.#rows = new RowsBuilder(lab.views, fromRow, lab.form)
     const clients = [
       ...new Set([...this.#execution.clients, ...operatorsOf(this.#execution.scenario)]),
     ]
@@ -222,6 +222,7 @@ export class Simulation {
     if (this.#rows === undefined) this.#open(this.#processedRows)
     const run = this.#execution.finish()
     this.#result = run
+    const cause = run.verdict.is === 'violated' ? lab.form?.causeOf?.(run) : undefined
     send({ type: 'history', operations: historyCards(run.history, lab.views) })
     send({
       type: 'judged',
@@ -232,6 +233,7 @@ export class Simulation {
       end: run.end,
       marks: Object.fromEntries(run.marks),
       ...harmOf(lab, run),
+      ...(cause && { cause }),
     })
   }
 }

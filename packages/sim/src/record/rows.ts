@@ -1,4 +1,5 @@
 import type { Fact, NodeId, TraceEvent, TraceKind } from '@lockstep/process'
+import type { Form } from '../lab/form.ts'
 import type { RequestSpan } from '../lab/group.ts'
 import type { Glyph, Views } from '../lab/views.ts'
 
@@ -16,7 +17,7 @@ export interface Rows {
   readonly node: readonly number[]
   readonly peer: readonly number[]
   readonly cause: readonly number[]
-  /** Index into `names`. */
+  /** Index into `names`. The name of an `ok` row is `rejected`, or a quick refusal such as 'sold out', or empty. */
   readonly name: readonly number[]
   readonly value: readonly number[]
   readonly ids: readonly NodeId[]
@@ -37,13 +38,15 @@ const messageKinds: ReadonlySet<TraceKind> = new Set(['send', 'duplicate'])
 /** Collects rows of a trace one by one, and hands them to the page as columns. */
 export class RowsBuilder {
   readonly #views: Views<unknown, unknown>
+  readonly #form: Form | undefined
   readonly #ids = new Interner<NodeId>()
   #names = new Interner<string>()
   #rows: Columns
 
   /** `from` is the number of the first row that will be added. */
-  constructor(views: Views<unknown, unknown>, from: number) {
+  constructor(views: Views<unknown, unknown>, from: number, form?: Form) {
     this.#views = views
+    this.#form = form
     this.#rows = columns(from)
   }
 
@@ -54,13 +57,14 @@ export class RowsBuilder {
   /** `note` is the sentence of a row that the lab does not know. */
   add(event: TraceEvent, note?: { readonly text: string; readonly fact: Fact }): void {
     const rows = this.#rows
+    const name = event.kind === 'ok' ? refusalIn(event.data, this.#form) : event.name
     rows.at.push(event.at)
     rows.step.push(event.step)
     rows.kind.push(event.kind)
     rows.node.push(event.node === undefined ? -1 : this.#ids.of(event.node))
     rows.peer.push(event.peer === undefined ? -1 : this.#ids.of(event.peer))
     rows.cause.push(event.cause)
-    rows.name.push(this.#names.of(event.name))
+    rows.name.push(this.#names.of(name))
     rows.value.push(event.value)
     if (note !== undefined) return void rows.sentences.push([event.row, note.text, note.fact])
     if (messageKinds.has(event.kind) && isMessage(event.data)) {
@@ -81,6 +85,13 @@ export class RowsBuilder {
     this.#names = new Interner()
     return taken
   }
+}
+
+function refusalIn(response: unknown, form: Form | undefined): string {
+  if (form?.isRejection?.(response) === true) return 'rejected'
+  if (form?.timedAnswer === undefined) return ''
+  const answer = form.answerOf?.(response) ?? ''
+  return answer === form.timedAnswer ? '' : answer
 }
 
 class Interner<Name> {

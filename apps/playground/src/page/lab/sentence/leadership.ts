@@ -1,0 +1,65 @@
+import type { NodeId } from '@lockstep/process'
+import { majority } from '@lockstep/process/replication'
+import type { Summary } from '@lockstep/sim'
+import { clusterOf } from '@lockstep/sim/internal'
+import type { Run } from '../../run/run.ts'
+
+/** Who leads a cluster that elects its leader. */
+export type Leadership = {
+  /** A node that calls itself leader, although it has no quorum or has been replaced. */
+  readonly stale: NodeId | undefined
+} & (
+  | { readonly is: 'led'; readonly leader: NodeId }
+  | { readonly is: 'leaderless' }
+  | { readonly is: 'no-quorum'; readonly down: number; readonly voters: number }
+)
+
+/** The groups of servers that elect a leader, such as the members of ZooKeeper below a lock. */
+export function clustersAt(
+  run: Run,
+  row: number,
+  elected: readonly NodeId[],
+): readonly (readonly NodeId[])[] {
+  const servers = run.nodesAt(row)
+  const members = servers.filter((id) => {
+    const summary = run.summaries.after(id, row)
+    return summary?.log !== undefined || isLeading(summary) || elected.includes(id)
+  })
+  const names = [...new Set(members.map(clusterOf))].filter((name) => name !== '')
+  return names.map((name) => servers.filter((id) => clusterOf(id) === name))
+}
+
+/** The leadership of a cluster after a row, by the nodes' own state and the links between them. */
+export function leadershipAt(run: Run, row: number, members: readonly NodeId[]): Leadership {
+  const summaryOf = (id: NodeId): Summary | undefined => run.summaries.after(id, row)
+  const voters = members.filter((id) => hasVote(summaryOf(id)))
+  const up = members.filter((id) => run.statusAt(id, row) === 'up')
+  const carries = (from: NodeId, to: NodeId): boolean => {
+    const { cut, held, lose } = run.states.link(from, to, row)
+    return !cut && !held && lose < 1
+  }
+  const reachedBy = (id: NodeId): readonly NodeId[] =>
+    up.filter((other) => voters.includes(other) && carries(id, other) && carries(other, id))
+  const isQuorum = (nodes: readonly NodeId[]): boolean => nodes.length >= majority(voters.length)
+  const epochOf = (id: NodeId): number => summaryOf(id)?.epoch ?? 0
+  const claimants = up
+    .filter((id) => isLeading(summaryOf(id)))
+    .sort((a, b) => epochOf(b) - epochOf(a))
+  const leader = claimants.find((id) =>
+    isQuorum(reachedBy(id).filter((other) => epochOf(other) <= epochOf(id))),
+  )
+  const stale = claimants.find((id) => id !== leader)
+  if (leader !== undefined) return { is: 'led', leader, stale }
+  if (voters.length === 0 || up.map(reachedBy).some(isQuorum)) return { is: 'leaderless', stale }
+  const down = voters.filter((id) => run.statusAt(id, row) === 'down').length
+  return { is: 'no-quorum', down, voters: voters.length, stale }
+}
+
+function isLeading(summary: Summary | undefined): boolean {
+  return summary?.shape === 'double-ring' || summary?.noteFact?.say === 'note-leader'
+}
+
+/** Observers and learners have none. A voter that catches up after losing its disk still counts towards the quorum. */
+function hasVote(summary: Summary | undefined): boolean {
+  return summary?.shape !== 'small-circle' || summary.role === 'catching up'
+}

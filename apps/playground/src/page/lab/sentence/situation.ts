@@ -1,0 +1,105 @@
+import type { NodeId } from '@lockstep/process'
+import type { Finding } from '../../run/findings.ts'
+import type { Run } from '../../run/run.ts'
+import { type Condition, faultsInForce, lastChange } from './conditions.ts'
+import { clustersAt, type Leadership, leadershipAt } from './leadership.ts'
+import { observationsOf, type Succession } from './observations.ts'
+import { type Service, serviceOf } from './service.ts'
+
+/** What the last action has done to a run, as of one moment. Times are in microseconds. */
+export interface Situation {
+  readonly at: number
+  /** How many servers the run has, and whether some have yet to start. */
+  readonly servers: number
+  readonly isStarting: boolean
+  /** The last repair or change of the members, unless a fault has followed it. */
+  readonly change: Condition | undefined
+  /** The faults in force, the latest first. */
+  readonly faults: readonly Condition[]
+  /** The applications that a fault has stopped while they held a lock. */
+  readonly holders: readonly NodeId[]
+  readonly leadership: Leadership | undefined
+  /** The last new leader or master. `after` is the time from the last action, if it has followed that. */
+  readonly succession: (Succession & { readonly after: number | undefined }) | undefined
+  readonly service: Service
+  /** A broken rule, until the next fault. The verdict goes on showing it. */
+  readonly violation: Finding | undefined
+}
+
+/** The situation after a row, at a time before the next one. It uses no later row. */
+export function situationAt(
+  run: Run,
+  { row, at }: { readonly row: number; readonly at: number },
+  findings: readonly Finding[] = [],
+): Situation {
+  const observations = observationsOf(run)
+  const rows = observations.faults.filter((one) => one.at <= at)
+  const last = rows.at(-1)
+  const servers = run.nodesAt(row)
+  const faults = faultsInForce(run, row, rows)
+  const change = lastChange(run, row, rows)
+  const successions = observations.successions.filter((one) => one.at <= at)
+  const clusters = clustersAt(
+    run,
+    row,
+    successions.map(({ node }) => node),
+  )
+  const touched = [change ?? [], faults].flat().flatMap(({ nodes }) => nodes)
+  const leadership = mostTelling(run, row, clusters, touched)
+  const succession = successions.findLast(({ node, role }) =>
+    leadership?.is === 'led' ? node === leadership.leader : role === 'master',
+  )
+  const isAfter = last !== undefined && !last.isRestated && (succession?.at ?? 0) > last.at
+  const away = faults
+    .filter(({ is }) => is === 'down' || is === 'paused' || is === 'isolated' || is === 'cut-off')
+    .flatMap(({ nodes }) => nodes)
+  const lastFaultAt = rows.findLast(({ isRepair }) => !isRepair)?.at ?? 0
+  return {
+    at,
+    servers: servers.length,
+    isStarting: last === undefined && servers.some((id) => run.statusAt(id, row) !== 'up'),
+    change,
+    faults,
+    holders: away.filter((id) => run.summaries.after(id, row)?.role === 'selling'),
+    leadership,
+    succession: succession && {
+      ...succession,
+      after: isAfter ? succession.at - last.at : undefined,
+    },
+    service: serviceOf({ requests: observations.requests, at, changedAt: last?.at, faulty: away }),
+    violation: findings.find((one) => one.row <= row && timeOf(run, one) >= lastFaultAt),
+  }
+}
+
+/** A cluster below a service is worth a word only if it has no leader, or if a fault has hit it. */
+function mostTelling(
+  run: Run,
+  row: number,
+  clusters: readonly (readonly NodeId[])[],
+  touched: readonly NodeId[],
+): Leadership | undefined {
+  const isWhole = (members: readonly NodeId[]): boolean =>
+    members.length === run.nodesAt(row).length
+  const all = clusters
+    .filter(
+      (members) =>
+        isWhole(members) || (members.length > 1 && members.some((id) => touched.includes(id))),
+    )
+    .map((members) => leadershipAt(run, row, members))
+  return all.find(({ is }) => is !== 'led') ?? all[0]
+}
+
+/** When a violation became observable. A live run may have forgotten the row. */
+function timeOf(run: Run, { row, isForgotten, operations }: Finding): number {
+  return isForgotten
+    ? Math.max(0, ...operations.map((one) => one.endedAt ?? one.invokedAt))
+    : run.timeOf(row)
+}
+
+/** The one word for a situation, by its gravest part. */
+export function kindOf({ violation, isStarting, leadership, service }: Situation): string {
+  if (violation !== undefined) return 'violated'
+  if (isStarting) return 'starting'
+  if (leadership !== undefined && leadership.is !== 'led') return leadership.is
+  return leadership?.stale === undefined ? service.is : 'two-leaders'
+}
