@@ -47,8 +47,7 @@ export const sentence = {
   'now.majority-elected': '{@node} leads the majority after {time}',
   'now.majority-leaderless': 'The majority has no leader yet',
   'now.stale': '{@node} still calls itself leader, but can commit nothing',
-  'now.stale-isolated':
-    '{@node} is isolated. It still calls itself leader, but can commit nothing',
+  'now.stale-isolated': '{@node} is isolated. It still calls itself leader, but can commit nothing',
   'now.stale-cut-off': '{@node} is cut off. It still calls itself leader, but can commit nothing',
   'now.quorum-down': '{down} of {voters} nodes {down?is|are} down, so there is no quorum',
   'now.no-quorum': 'There is no quorum',

@@ -2,7 +2,8 @@ import { encodeLink, type Scenario } from '@lockstep/sim'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findChromium, Playground } from './browser.ts'
-import { command, traceHash } from './lab.ts'
+import { command } from './lab.ts'
+import { act, drawLine, heal, more, participant } from './stage.ts'
 
 const raft: Scenario = {
   v: 1,
@@ -42,7 +43,7 @@ describe.skipIf(!findChromium())('the picture of a simulated cluster', () => {
     })
     const site = (state: string) => page.getByRole('button', { name: `Site <b>西, ${state}` })
     await page.getByRole('button', { name: 'east ↔ <b>西, 20 ms one way, 0.1 % lost' }).waitFor()
-    await site('1 server').click({ button: 'right' })
+    await site('1 server').click()
     await choose(page, 'Kill all servers in <b>西')
     await page.locator('[data-node="n3"][data-status="down"]').waitFor()
     await site('down, 1 server').press('Enter')
@@ -50,28 +51,69 @@ describe.skipIf(!findChromium())('the picture of a simulated cluster', () => {
     await site('down, cut off').waitFor()
     await page.getByRole('button', { name: 'Site east, 2 servers' }).waitFor()
     await command(page, 'Restart the servers in <b>西')
-    await site('cut off').press('Shift+F10')
+    await site('cut off').press('Enter')
     await choose(page, 'Reconnect <b>西')
     await site('1 server').waitFor()
     expect(errors).toEqual([])
     await page.close()
   })
 
+  test('a click offers the actions and moves nothing, and the hint goes with the first action', async () => {
+    const { page, errors } = await open(raft)
+    const hint = page.getByText('Drag a line to partition')
+    const before = await participant(page, 'n2').boundingBox()
+    await participant(page, 'n2').click()
+    await page.getByRole('menu').waitFor()
+    const items = await page.getByRole('menuitem').allTextContents()
+    expect(items).toEqual(['Kill', 'Pause', 'Isolate', 'More…'])
+    expect(await participant(page, 'n2').boundingBox()).toEqual(before)
+    await page.keyboard.press('Escape')
+    await hint.waitFor()
+    await act(page, 'n2', 'Kill')
+    await participant(page, 'n2', 'down').waitFor()
+    await hint.waitFor({ state: 'detached' })
+    expect(await participant(page, 'n2').boundingBox()).toEqual(before)
+    expect(errors).toEqual([])
+    await page.close()
+  })
+
+  test('X kills and restarts the focused node, and P cuts it off', async () => {
+    const { page, errors } = await open(raft)
+    await participant(page, 'n3').press('x')
+    await participant(page, 'n3', 'down').press('x')
+    await participant(page, 'n3', 'up').press('p')
+    await page.getByRole('dialog').locator('[autofocus]').press('Enter')
+    await page.locator('[data-cut-off=n3] path').waitFor({ state: 'attached' })
+    expect(errors).toEqual([])
+    await page.close()
+  })
+
+  test("a link's partition is one line with Heal, and a drawn line replaces it", async () => {
+    const groups = [['n1'], ['n2', 'n3']]
+    const { page, errors } = await open({
+      ...raft,
+      faults: [{ do: 'partition', groups, at: 500 }],
+      healMs: 60_000,
+    })
+    const cutOff = () =>
+      page.locator('[data-cut-off]').evaluateAll((all) => all.map((one) => one.dataset['cutOff']))
+    await expect.poll(cutOff).toEqual(['n1'])
+    await drawLine(page, 'n2')
+    await expect.poll(cutOff, { timeout: 30_000 }).toEqual([expect.stringMatching(/^n[23]$/)])
+    await heal(page)
+    await expect.poll(cutOff, { timeout: 30_000 }).toEqual([])
+    expect(errors).toEqual([])
+    await page.close()
+  })
+
   test("holds a link's messages until they are released", async () => {
     const { page, errors } = await open({ ...raft, nodes: 2 })
-    const [top, bottom] = await Promise.all(
-      ['n1', 'n2'].map((id) => page.locator(`[data-node="${id}"]`).boundingBox()),
-    )
-    if (!top || !bottom) throw new Error('a node is missing')
-    // The link from n1 down to n2 bends to the left.
-    const [x, y] = [top.x + top.width / 2 - 10, (top.y + top.height + bottom.y) / 2]
-    await page.mouse.click(x, y, { button: 'right' })
-    await choose(page, 'Hold messages n1 → n2')
-    await page.getByText('Messages on the link n1 → n2 are held back').first().waitFor()
-    await page.mouse.move(x, y + 1)
-    await page.locator('.tooltip').getByText('held until released').waitFor()
+    const sentence = page.getByTestId('sentence')
+    await more(page, 'n1', 'Link to n2…', 'Hold messages n1 → n2')
+    await sentence.getByText('Messages between n1 and n2 are held').waitFor()
+    await page.locator('.ring-links .mark').waitFor({ state: 'attached' })
     await command(page, 'Release messages n1 → n2')
-    await page.getByText('The held messages on the link n1 → n2 are released').first().waitFor()
+    await page.locator('.ring-links .mark').waitFor({ state: 'detached' })
     expect(errors).toEqual([])
     await page.close()
   })
@@ -79,20 +121,15 @@ describe.skipIf(!findChromium())('the picture of a simulated cluster', () => {
   test('adds and removes nodes at the cursor, and undoes that', async () => {
     const { page, errors } = await open(raft)
     const node = (id: string) => page.locator(`[data-node="${id}"]`)
-    await page.getByRole('button', { name: 'Add n4' }).click()
-    await page.getByRole('button', { name: 'Add n5' }).waitFor()
-    const hash = await traceHash(page)
-    await node('n1').click({ button: 'right' })
-    await choose(page, 'Remove n1')
-    await traceHash(page, hash)
-    await page.keyboard.press('End')
+    await page.getByRole('button', { name: 'Add a node' }).click()
+    await page.getByTestId('sentence').getByText('n4 has joined').waitFor()
+    await more(page, 'n1', 'Remove n1')
     await node('n1').waitFor({ state: 'detached' })
     await node('n4').and(page.locator('[data-status="up"]')).waitFor()
     await page.keyboard.press('Control+z')
     await node('n1').waitFor()
     await page.keyboard.press('Control+z')
     await node('n4').waitFor({ state: 'detached' })
-    await page.getByRole('button', { name: 'Add n4' }).waitFor()
 
     await page.goto(`${playground.url}?experiment=raft-transfer`)
     await page.getByTestId('tab-ring').click()

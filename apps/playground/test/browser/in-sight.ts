@@ -49,7 +49,7 @@ const audit = `async ({ places, parts, hasSubject, pointer }) => {
   for (const name of all('.story-text [data-names]')) {
     const id = CSS.escape(name.dataset.names)
     const drawn = [
-      ...all('main :is([data-node="' + id + '"], [data-client="' + id + '"], [data-participant="' + id + '"])'),
+      ...all('main [data-participant="' + id + '"]'),
       ...labels.filter((label) => label.textContent.includes(name.textContent)),
     ]
     if (!drawn.some(isInSight)) problems.push('named, but not in sight: ' + name.textContent)

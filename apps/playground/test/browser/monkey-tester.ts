@@ -19,7 +19,7 @@ const keys =
   )
 const lines = ['put x 1', 'get x', 'next 1 snowflake n9', 'abc', '7', '-1', 'nodes.n1.term > 1', '']
 
-/** A seeded monkey tester that presses controls, keys and points on the canvas. It skips links to other pages. */
+/** A seeded monkey tester that presses controls, keys and points on the stage. It skips links to other pages. */
 export class MonkeyTester {
   /** What was pressed, in order. */
   readonly done: string[] = []

@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findChromium, Playground } from './browser.ts'
 import { openTool, traceHash, unfold } from './lab.ts'
+import { more } from './stage.ts'
 
 const folded = (page: Page, section: string) =>
   page.locator(`[data-fold$=".${section}"] > summary > span`)
@@ -50,7 +51,7 @@ describe.skipIf(!findChromium())("the Lab's panels", () => {
     const inspector = page.locator('.inspector')
     await traceHash(page)
     expect(await inspector.count()).toBe(0)
-    await page.locator('[data-node=n2]').click()
+    await more(page, 'n2', 'Inspect n2')
     await inspector.locator('.lead').getByText('n2').waitFor()
     await page.getByRole('button', { name: 'Clear the selection' }).click()
     await inspector.waitFor({ state: 'detached' })

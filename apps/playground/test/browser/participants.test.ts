@@ -1,13 +1,6 @@
-import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findChromium, Playground } from './browser.ts'
-import { traceHash } from './lab.ts'
-
-/** Opens the menu of a participant by a right click, and chooses an item. */
-async function choose(page: Page, who: string, item: string): Promise<void> {
-  await page.locator(who).click({ button: 'right' })
-  await page.getByRole('menuitem', { name: item, exact: true }).click()
-}
+import { act, participant } from './stage.ts'
 
 describe.skipIf(!findChromium())('an area shows its own participants', () => {
   let playground: Playground
@@ -18,15 +11,13 @@ describe.skipIf(!findChromium())('an area shows its own participants', () => {
 
   afterAll(() => playground.end())
 
-  test('a service crashes and a client stands still by a click, and the legend explains both', async () => {
+  test('a click kills a service and pauses a client, and the legend explains both', async () => {
     const { page, errors } = await playground.open('?experiment=ids-lease-lost-in-a-pause&view=lab')
-    await traceHash(page)
-    await choose(page, '[data-node="lender"]', 'Crash Lease store: kill its process')
-    await page.locator('[data-node="lender"][data-status="down"]').waitFor()
-    await choose(page, '[data-client="c1"]', 'Pause Client 1')
-    await page.locator('[data-client="c1"][data-status="paused"]').waitFor()
-    await choose(page, '[data-client="c1"]', 'Resume Client 1')
-    await page.locator('[data-client="c1"][data-status="up"]').waitFor()
+    await act(page, 'lender', 'Kill')
+    await participant(page, 'lender', 'down').waitFor()
+    await act(page, 'c1', 'Pause')
+    await act(page, 'c1', 'Resume')
+    await participant(page, 'c1', 'up').waitFor()
 
     await page.keyboard.press('?')
     const help = page.getByRole('dialog')

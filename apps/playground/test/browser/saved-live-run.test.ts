@@ -13,6 +13,7 @@ import { live } from '../../src/texts/live.ts'
 import { savedRun } from '../../src/texts/saved-run.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
 import { start, switchTo, traceHash, type, verdict } from './lab.ts'
+import { act, more, participant } from './stage.ts'
 import { serveStatic } from './static-host.ts'
 
 const secret = 'the-secret-of-this-test'
@@ -144,7 +145,7 @@ describe.skipIf(!findChromium())('a saved live run', { timeout: 300_000 }, () =>
     const deeds = page.getByTestId('live-actions').getByRole('button', { name: `${guestName} #1` })
     expect(await deeds.count()).toBe(4)
     await deeds.filter({ hasText: 'is killed' }).click()
-    await page.locator('[data-node=stock][data-status=down]').waitFor()
+    await participant(page, 'stock', 'down').waitFor()
 
     await page.getByTestId('replay').click()
     await page.getByText(/^Found: /).waitFor()

@@ -28,8 +28,8 @@ export async function more(
   for (const name of ['More…', ...items]) await page.getByRole('menuitem', { name }).click()
 }
 
-/** Drags a line halfway between a participant and the one that is farthest from it. */
-export async function drawLine(page: Page, id: string): Promise<void> {
+/** Drags a line between a participant and the one that is farthest from it, and returns those on its side. */
+export async function drawLine(page: Page, id: string): Promise<readonly string[]> {
   await participant(page, id).waitFor()
   const centres = await page
     .getByTestId('lab-picture')
@@ -38,7 +38,11 @@ export async function drawLine(page: Page, id: string): Promise<void> {
     .evaluateAll((buttons) =>
       buttons.map((button) => {
         const { x, y, width, height } = button.getBoundingClientRect()
-        return { id: button.getAttribute('data-participant'), x: x + width / 2, y: y + height / 2 }
+        return {
+          id: button.getAttribute('data-participant') ?? '',
+          x: x + width / 2,
+          y: y + height / 2,
+        }
       }),
     )
   const own = centres.find((centre) => centre.id === id)
@@ -46,11 +50,13 @@ export async function drawLine(page: Page, id: string): Promise<void> {
   const distanceOf = ({ x, y }: typeof own): number => Math.hypot(x - own.x, y - own.y)
   const [far = own] = centres.toSorted((a, b) => distanceOf(b) - distanceOf(a))
   const [dx, dy] = [far.x - own.x, far.y - own.y]
-  const [x, y] = [own.x + dx / 2, own.y + dy / 2]
+  // A little short of the middle, where a participant of a symmetric picture may stand.
+  const [x, y] = [own.x + 0.45 * dx, own.y + 0.45 * dy]
   await page.mouse.move(x, y)
   await page.mouse.down()
   await page.mouse.move(x - dy / 4, y + dx / 4, { steps: 4 })
   await page.mouse.up()
+  return centres.filter((one) => (one.x - x) * dx + (one.y - y) * dy < 0).map((one) => one.id)
 }
 
 /** Presses Heal at a partition's line. */

@@ -5,22 +5,12 @@ import { drawn, findChromium, Playground } from './browser.ts'
 /** The theme of the page, and the one in whose colours the stage is painted. */
 async function themes(page: Page): Promise<readonly [page: string | null, stage: string]> {
   await drawn(page)
-  const node = await page.locator('[data-node="n1"]').boundingBox()
-  const stage = await page.locator('.stage').boundingBox()
-  if (node === null || stage === null) throw new Error('there is no stage')
-  // A place inside of the circle, beside its texts.
-  const [x, y] = [node.x - stage.x + node.width / 2, node.y - stage.y + 14]
-  const red = await page.locator('.stage > canvas').evaluate(
-    (canvas, [left, top]): number => {
-      // Chromium warns if a canvas that is drawn on is read again and again.
-      const one = canvas.ownerDocument.createElement('canvas')
-      const context = one.getContext('2d', { willReadFrequently: true })
-      context.drawImage(canvas, left, top, 1, 1, 0, 0, 1, 1)
-      return context.getImageData(0, 0, 1, 1).data[0]
-    },
-    [Math.round(x), Math.round(y)] as const,
-  )
-  return [await page.locator('html').getAttribute('data-theme'), red > 127 ? 'light' : 'dark']
+  // A mixed colour reads `color(srgb 0.9 0.8 0.7)`.
+  const fill = await page
+    .locator('[data-node="n1"]')
+    .evaluate((node) => node.ownerDocument.defaultView?.getComputedStyle(node).backgroundColor)
+  const red = Number(/^color\(srgb ([\d.]+)/.exec(fill ?? '')?.[1])
+  return [await page.locator('html').getAttribute('data-theme'), red > 0.5 ? 'light' : 'dark']
 }
 
 describe.skipIf(!findChromium())('the look', () => {

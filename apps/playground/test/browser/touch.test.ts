@@ -1,6 +1,7 @@
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { drawn, findChromium, Playground } from './browser.ts'
+import { participant } from './stage.ts'
 import { serveStatic } from './static-host.ts'
 
 async function middleOf(one: Locator): Promise<{ readonly x: number; readonly y: number }> {
@@ -40,35 +41,60 @@ describe.skipIf(!findChromium())('on a touch screen of 390 px', () => {
     return page
   }
 
-  test('a tap opens the actions of a link or a node, and a tap beside the menu only closes it', async () => {
+  test('a tap offers the actions of a node, and a tap elsewhere closes them', async () => {
     const page = await open('experiment=raft-election&step=1')
-    const node = (id: string) => page.locator(`[data-node=${id}]`)
-    await node('n3').and(page.locator('[data-role=follower]')).waitFor()
-    const [one, other] = [await middleOf(node('n2')), await middleOf(node('n5'))]
-    await page.touchscreen.tap(0.65 * one.x + 0.35 * other.x, one.y)
-    await page.getByRole('menuitem', { name: /^Cut/ }).first().waitFor()
-    const { x, y } = await middleOf(page.getByTestId('next'))
-    await page.touchscreen.tap(x, y)
+    await participant(page, 'n2').tap()
+    await page.getByRole('menu').waitFor()
+    await page.getByTestId('place').tap()
     await page.getByRole('menu').waitFor({ state: 'detached' })
-    expect(await page.getByTestId('place').textContent()).toMatch(/^Step 1 /)
-    await page.touchscreen.tap(one.x, one.y)
+    await participant(page, 'n2').tap()
     await page.getByRole('menuitem', { name: 'Kill n2', exact: true }).tap()
-    await node('n2').and(page.locator('[data-status=down]')).waitFor()
+    await participant(page, 'n2', 'down').waitFor()
+    await page.close()
+  })
+
+  test('in the Lab a finger kills a node and draws a line, and nothing has to scroll', async () => {
+    const page = await open('view=lab&lab=raft')
+    await participant(page, 'n1').tap()
+    await page.getByRole('menuitem', { name: 'Kill n1' }).tap()
+    const sentence = page.getByTestId('sentence').getByText('n1 is down')
+    await sentence.waitFor()
+    for (const part of [sentence, ...['n1', 'n2', 'n3'].map((id) => participant(page, id))]) {
+      const { y = -1, height = 0 } = (await part.boundingBox()) ?? {}
+      expect(Math.min(y, 720 - y - height)).toBeGreaterThanOrEqual(0)
+    }
+    const input = await page.context().newCDPSession(page)
+    const [top, below] = [
+      await middleOf(participant(page, 'n1')),
+      await middleOf(participant(page, 'n2')),
+    ]
+    const y = (top.y + below.y) / 2
+    for (const [type, x] of [
+      ['touchStart', 80],
+      ['touchMove', 180],
+      ['touchMove', 280],
+    ] as const)
+      await input.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x, y }] })
+    await input.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+    await page.getByTestId('heal').waitFor()
+    expect(await page.locator('[data-cut-off]').getAttribute('data-cut-off')).toBe('n1')
     await page.close()
   })
 
   test('the second tap of a double tap chooses nothing, and a later tap there does', async () => {
     const page = await open('experiment=raft-election&step=3')
-    const { x, y } = await middleOf(page.locator('[data-node=n3][data-role=leader]'))
+    await page.locator('[data-node=n3][data-role=leader]').tap()
+    const { x, y } = await middleOf(page.getByRole('menuitem', { name: 'More…' }))
+    const inspect = page.getByRole('menuitem', { name: 'Inspect n3' })
     await page.clock.setFixedTime(1_000)
     await page.touchscreen.tap(x, y)
-    await page.getByRole('menu').waitFor()
+    await inspect.waitFor()
     await page.touchscreen.tap(x, y)
     await drawn(page)
-    expect(await page.getByRole('menu').count()).toBe(1)
+    expect(await inspect.count()).toBe(1)
     await page.clock.setFixedTime(2_000)
     await page.touchscreen.tap(x, y)
-    await page.getByRole('menu').waitFor({ state: 'detached' })
+    await inspect.waitFor({ state: 'detached' })
     await page.close()
   })
 
@@ -93,22 +119,6 @@ describe.skipIf(!findChromium())('on a touch screen of 390 px', () => {
     expect([hit?.x, 390 - (hit?.x ?? 0) - (hit?.width ?? 0)].filter((gap = -1) => gap < 0)).toEqual(
       [],
     )
-    await page.close()
-  })
-
-  test('the end of a long press clicks nothing', async () => {
-    const page = await open('experiment=raft-election&step=3')
-    const input = await page.context().newCDPSession(page)
-    const touchPoints = [await middleOf(page.locator('[data-node=n3][data-role=leader]'))]
-    await input.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints })
-    await page.getByRole('menu').waitFor()
-    // How soon a browser gives up its click depends on the clock, so look at what forbids it.
-    await page.evaluate(`void (window.isClickPrevented = new Promise((resolve) =>
-      addEventListener('touchend', (event) => resolve(event.defaultPrevented))))`)
-    await input.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
-    expect(await page.evaluate('window.isClickPrevented')).toBe(true)
-    await drawn(page)
-    expect(await page.getByRole('menu').count()).toBe(1)
     await page.close()
   })
 

@@ -7,7 +7,11 @@ export function Participant(props: {
   participant: ParticipantInfo
   style?: JSX.CSSProperties
 }): JSX.Element {
-  const { view, guide } = useApp()
+  const { model, view, guide } = useApp()
+  const role = (): string | undefined => {
+    const { id, status } = props.participant
+    return status === 'down' ? '' : model.run()?.summaries.after(id, model.player.shown().row)?.role
+  }
   return (
     <button
       type="button"
@@ -17,6 +21,7 @@ export function Participant(props: {
       }}
       data-participant={props.participant.id}
       data-status={props.participant.status}
+      data-role={role()}
       aria-haspopup="menu"
       style={props.style}
     >
