@@ -179,3 +179,59 @@ describe('arrows', () => {
     expect(found('lab.ts')).toEqual(['@lockstep/raft'])
   })
 })
+
+describe("the page's folders", () => {
+  const page = 'apps/playground/src/page'
+  /** Each imports only those before it. Up to `app` they have no view. */
+  const state = [
+    'browsers',
+    'browser-storage',
+    'split',
+    'session',
+    'stored',
+    'run',
+    'conditions',
+    'guide',
+    'playback',
+    'app',
+  ]
+  const views = [
+    'parts',
+    'code',
+    'stage',
+    'pictures',
+    'timeline',
+    'sequence',
+    'dialogs',
+    'learn',
+    'header',
+    'lab',
+    'challenge',
+  ]
+  const folders = [...state, ...views, 'recorder']
+  const translation = [`${page}/texts.ts`, `${page}/translate-run.ts`]
+  const ofPage: readonly Layer[] = [
+    ...folders.map((name, index) => ({
+      name,
+      holds: [`${page}/${name}/**`, ...(name === 'run' ? translation : [])],
+      may: folders.slice(0, index),
+    })),
+    { name: 'entry points', holds: [`${page}/*.ts`, `${page}/*.tsx`], may: folders },
+  ]
+
+  test('import no higher one, and the state has no view', () => {
+    const files = read(`${page}/**/*.{ts,tsx}`)
+    const modules = files.map(({ path, source }) => moduleOf(path, source))
+    expect(forbiddenImports(ofPage, modules)).toEqual([])
+    expect(read(...state.map((name) => `${page}/${name}/**/*.tsx`))).toEqual([])
+  })
+
+  test.for([
+    ['app/model.ts', '../lab/lab.tsx'],
+    ['stage/stage.tsx', '../pictures/picture.tsx'],
+    ['translate-run.ts', './app/model.ts'],
+    ['lab/lab.tsx', '../app.tsx'],
+  ])('%s may not import %s', ([path, specifier]) => {
+    expect(forbidden(`${page}/${path}`, `import '${specifier}'`, ofPage)).toEqual([specifier])
+  })
+})

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ClientOperations } from '../../src/page/run/client-operations.ts'
-import { distinctRoles } from '../../src/page/lab/timeline/draw-background.ts'
-import { tickPositions } from '../../src/page/lab/timeline/scale.ts'
+import { distinctRoles } from '../../src/page/timeline/draw-background.ts'
+import { tickPositions } from '../../src/page/timeline/scale.ts'
 import type { OperationCard } from '../../src/session/protocol.ts'
 
 const scale = { from: 10_000, to: 20_000, left: 0, width: 100 }

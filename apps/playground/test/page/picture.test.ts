@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { Run } from '../../src/page/run/run.ts'
 import { layOut, pointOn } from '../../src/page/stage/geometry.ts'
 import { dotsAt, Routes } from '../../src/page/stage/scene.ts'
-import { ticks, within, zoomed } from '../../src/page/lab/timeline/scale.ts'
+import { ticks, within, zoomed } from '../../src/page/timeline/scale.ts'
 import { columns, type Row } from './rows.ts'
 
 const ids = ['n1', 'n2', 'n3', 'n4', 'n5']

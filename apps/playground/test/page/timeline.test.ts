@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { labNamed } from '../../src/areas.ts'
 import { switchLanguage } from '../../src/page/texts.ts'
-import { contentOf, rowsOf } from '../../src/page/lab/timeline/lanes.ts'
+import { contentOf, rowsOf } from '../../src/page/timeline/lanes.ts'
 import { played } from './played.ts'
 
 test('the lanes have the names of the pictures, in the current language', async () => {

@@ -63,7 +63,7 @@ test('a key gives its right exactly while it is issued, and only the host sees t
 
 const watching = ['look', 'tell', 'message', 'figures', 'form']
 const acting = ['fault', 'operate', 'edit', 'undo', 'redo']
-const hosting = ['members', 'conclude', 'save-history', 'archive', 'link', 'start-live', 'end-live']
+const hosting = ['members', 'conclude', 'save-history', 'archive', 'link', 'end-live']
 const allowed = {
   watch: watching,
   act: [...watching, ...acting, 'rename'],

@@ -106,9 +106,9 @@ describe('a live run of a server with a secret', { timeout: 120_000 }, () => {
     expect(await viewer.ask({ type: 'attach', run, key: watch })).toMatchObject({ code: 'ended' })
   })
 
-  test('is held until its host starts it, and lets no guest cut the host off', async () => {
+  test('lets no guest cut the host off', async () => {
     const { connect, owner } = await serve({ secret })
-    await owner.ask({ ...raft, secret, held: true })
+    await owner.ask({ ...raft, secret })
     await owner.sees('judged')
     const guest = await connect()
     await guest.ask({
@@ -116,15 +116,8 @@ describe('a live run of a server with a secret', { timeout: 120_000 }, () => {
       run: owner.latest.attached.run,
       key: await owner.issue('act'),
     })
-    await guest.sees('hold', ({ isHeld }) => isHeld)
     await guest.ask({ type: 'rename', name: 'Li' })
-    const { clients } = await owner.sees('clients', ({ names }) => names.flat().includes('Li #1'))
-    expect([clients, owner.latest.operations]).toEqual([['you'], undefined])
-    expect(await guest.ask(crash)).toMatchObject({ code: 'held' })
-    expect(await owner.ask({ type: 'conclude' })).toMatchObject({ code: 'held' })
-
-    await owner.ask({ type: 'start-live' })
-    await guest.sees('hold', ({ isHeld }) => !isHeld)
+    await owner.sees('clients', ({ names }) => names.flat().includes('Li #1'))
     await guest.sees('operations')
     const cut = { ...crash, fault: { do: 'partition', groups: [['you'], ['n1']] } } as const
     expect(await guest.ask(cut)).toMatchObject({ code: 'forbidden' })

@@ -66,7 +66,7 @@ const valid: fc.Arbitrary<unknown> = fc.oneof(
     do: fc.constantFrom('issue', 'withdraw'),
   }),
   fc.record({
-    type: fc.constantFrom('start-live', 'end-live', 'conclude', 'save-history', 'archive'),
+    type: fc.constantFrom('end-live', 'conclude', 'save-history', 'archive'),
     request,
   }),
   fc.record({
@@ -77,6 +77,7 @@ const valid: fc.Arbitrary<unknown> = fc.oneof(
     traffic: fc.array(fc.record({ atMs: at, by: node, op: fc.string() })),
     endMs: at,
   }),
+  fc.record({ type: fc.constant('extend'), request, untilMs: at }),
   fc.record({ type: fc.constant('fault'), request, at, fault }),
   fc.record({ type: fc.constant('operate'), request, at, line: fc.string({ maxLength: 100 }) }),
   fc.record({
@@ -138,6 +139,7 @@ const valid: fc.Arbitrary<unknown> = fc.oneof(
 const types = {
   new: true,
   edit: true,
+  extend: true,
   form: true,
   figures: true,
   measure: true,
@@ -158,7 +160,6 @@ const types = {
   attach: true,
   rename: true,
   link: true,
-  'start-live': true,
   'end-live': true,
   conclude: true,
   'save-history': true,

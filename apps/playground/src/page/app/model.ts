@@ -84,6 +84,8 @@ export class Model {
   readonly experiment: Accessor<ExperimentCard | undefined>
   /** Whether another experiment is opening. Meanwhile `run` is still the previous one. */
   readonly isSwitching: Accessor<boolean>
+  /** Whether the session has been asked for a run, and has not answered yet. */
+  readonly isOpening: Accessor<boolean>
   /** The progress of a search for a run that exposes a flaw. */
   readonly searching: Accessor<SessionMessage<'searching'> | undefined>
   /** The live cluster's membership change in flight. */
@@ -92,6 +94,7 @@ export class Model {
   readonly select: (selection: Selection | undefined) => void
   readonly #setSearching: Setter<SessionMessage<'searching'> | undefined>
   readonly #setSwitching: Setter<boolean>
+  readonly #setOpening: (isOpening: boolean) => void
   readonly #setStatus: Setter<Status>
   readonly #setWords: (words: AreaWords) => void
   readonly #setWelcome: Setter<SessionMessage<'welcome'> | undefined>
@@ -127,6 +130,7 @@ export class Model {
     const [changing, setChanging] = createSignal<MemberChange>()
     const [selection, select] = createSignal<Selection>()
     const [isSwitching, setSwitching] = createSignal(false)
+    ;[this.isOpening, this.#setOpening] = createSignal(false)
     this.isSwitching = isSwitching
     this.#setSwitching = setSwitching
     this.changing = changing
@@ -387,8 +391,10 @@ export class Model {
       this.#showStored(card, stored, request, seekTarget)
       return true
     }
+    this.#setOpening(true)
     const opened = await this.#attempt(request, seekTarget)
     if (generation !== this.#openGeneration) return false
+    this.#setOpening(false)
     if (!opened) this.#setExperiment(before)
     this.#setSwitching(false)
     return opened

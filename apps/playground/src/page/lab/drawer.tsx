@@ -18,9 +18,9 @@ import type { Editor } from './form/editor.ts'
 import { words } from './form/words.ts'
 import { codeOf, DesignCode } from './design/code.tsx'
 import { Pictures } from '../pictures/pictures.tsx'
-import { EventList } from './timeline/event-list.tsx'
+import { EventList } from '../timeline/event-list.tsx'
 import { Splitter } from '../parts/splitter.tsx'
-import { Timeline } from './timeline/timeline.tsx'
+import { Timeline } from '../timeline/timeline.tsx'
 
 interface DrawerProps {
   editor: Editor

@@ -1,7 +1,7 @@
 import { createMemo, type JSX, Match, Show, Switch } from 'solid-js'
 import { AppContext, useApp } from '../app/context.ts'
 import { createSetting } from '../browser-storage/settings.ts'
-import { StepQuestion } from '../learn/guide-text/step-question.tsx'
+import { StepQuestion } from '../learn/step-question.tsx'
 import { Splitter } from '../parts/splitter.tsx'
 import { SequenceSide } from '../sequence/sequence-side.tsx'
 import { texts } from '../texts.ts'

@@ -50,7 +50,7 @@ export function CentreState(): JSX.Element {
           </div>
         </div>
       </Match>
-      <Match when={idle() && status() === 'connecting' && slow()}>
+      <Match when={idle() && (status() === 'connecting' || model.isOpening()) && slow()}>
         <div class="centre-state">
           <p>{texts.loading}</p>
         </div>

@@ -1,7 +1,7 @@
 import { type JSX, Show } from 'solid-js'
 import { type App, useApp } from '../app/context.ts'
 import { isOffGuide } from '../app/scenarios.ts'
-import { GuideText } from '../learn/guide-text/guide-text.tsx'
+import { GuideText } from './guide-text.tsx'
 
 /** The point of the lesson's current step, once the picture has reached it. It says nothing of an edited run. */
 export function pointOf({ model, view, guide }: App): string | undefined {

@@ -54,7 +54,7 @@ export function Bar(props: { editor: Editor; source: Editor }): JSX.Element {
         >
           {words.setup}
         </button>
-        <Show when={model.traced() === undefined} children={<Analyse editor={props.editor} />} />
+        <Show when={model.traced() === undefined} children={<Analyse />} />
         <Share />
       </div>
       <Problem editor={props.editor} />
@@ -77,15 +77,15 @@ function ToLesson(): JSX.Element {
 }
 
 /** Opens the instrument that was open last, or else the one that suits the run. */
-function Analyse(props: { editor: Editor }): JSX.Element {
-  const { view } = useApp()
+function Analyse(): JSX.Element {
+  const { model, view } = useApp()
   let last = view.tool()
   const toggle = (): void => {
     last = view.tool() ?? last
     // In a narrow window the form covers the instruments.
     const isShown = view.tool() !== undefined && (view.isWide() || !view.isSetupOpen())
     if (isShown) view.setTool(undefined)
-    else openTool(view, last ?? (props.editor.scenario()?.load ? 'time' : 'events'))
+    else openTool(view, last ?? (model.run()?.header.scenario.load ? 'time' : 'events'))
   }
   return (
     <button

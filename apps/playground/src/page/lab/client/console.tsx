@@ -7,7 +7,7 @@ import { localizedError } from '../../session/session.ts'
 import { translateOperation } from '../../translate-run.ts'
 import { translateMessage, texts } from '../../texts.ts'
 import { CommandLine } from './command-line.tsx'
-import { outcomeOf } from '../inspector/outcome.ts'
+import { outcomeOf } from '../../parts/outcome.ts'
 
 const examplesShown = 3
 

@@ -7,7 +7,7 @@ import { texts } from '../../texts.ts'
 import type { Run } from '../../run/run.ts'
 import { Causes } from './causes.tsx'
 import { FaultsButton } from './faults-button.tsx'
-import { outcomeOf } from './outcome.ts'
+import { outcomeOf } from '../../parts/outcome.ts'
 import { participantName, translateFact, translateOperation } from '../../translate-run.ts'
 
 /** One operation: its client, its time, how it ended, and the violations that involve it. */

@@ -5,7 +5,7 @@ import type { ShownSession } from '../../app/live/shown-session.ts'
 import { Collapsible } from '../../parts/collapsible.tsx'
 import { translate } from '../../texts.ts'
 import { speakerOf } from '../../translate-run.ts'
-import { liveTexts } from './texts.ts'
+import { liveTexts } from '../../app/live/texts.ts'
 import { liveVerdictTexts } from './verdict-texts.ts'
 
 /** A saved run may have many thousands. */

@@ -8,7 +8,7 @@ import type { ShownSession } from '../../app/live/shown-session.ts'
 import { IconButton } from '../../parts/icon-button.tsx'
 import { Copy } from '../../parts/icons.tsx'
 import { attempt } from './attempt.ts'
-import { liveTexts } from './texts.ts'
+import { liveTexts } from '../../app/live/texts.ts'
 
 /** The owner's links for others: one to watch, and one to act. */
 export function Links(props: { session: ShownSession }): JSX.Element {

@@ -2,7 +2,7 @@ import { createSignal, type JSX, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
 import type { ShownSession } from '../../app/live/shown-session.ts'
 import { attempt } from './attempt.ts'
-import { liveTexts } from './texts.ts'
+import { liveTexts } from '../../app/live/texts.ts'
 
 /** How many watch a live run, how much of it the page holds, and the host's way to end it. */
 export function LivePanel(props: { session: ShownSession }): JSX.Element {

@@ -5,7 +5,7 @@ import { savedTexts } from '../../app/live/saved-texts.ts'
 import type { OpenedFile } from '../../app/live/shown-session.ts'
 import type { SessionMessage } from '../../session/session.ts'
 import { SearchProgress } from '../form/search-progress.tsx'
-import { liveTexts } from './texts.ts'
+import { liveTexts } from '../../app/live/texts.ts'
 
 /** What the file of a live run holds, and the search for its violation in the simulator. */
 export function SavedPanel(props: { file: OpenedFile; onSimulated: () => void }): JSX.Element {

@@ -1,7 +1,7 @@
 import { type JSX, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
 import { participantName } from '../../translate-run.ts'
-import { liveTexts } from './texts.ts'
+import { liveTexts } from '../../app/live/texts.ts'
 
 /** Says which processes a live run is waiting for. It stands in the place of the sentence. */
 export function Starting(): JSX.Element {

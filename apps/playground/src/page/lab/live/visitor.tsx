@@ -3,7 +3,7 @@ import { liveLimits } from '../../../session/live-protocol.ts'
 import { useApp } from '../../app/context.ts'
 import { participantName } from '../../translate-run.ts'
 import { attempt } from './attempt.ts'
-import { liveTexts } from './texts.ts'
+import { liveTexts } from '../../app/live/texts.ts'
 
 /** What a visitor's link allows, and a guest's name. */
 export function Visitor(): JSX.Element {

@@ -3,7 +3,7 @@ import { For, type JSX, Show } from 'solid-js'
 import { designWords, failureLabel, partLabel } from '../form/design-words.ts'
 import type { Editor } from '../form/editor.ts'
 import { optionLabel } from '../form/words.ts'
-import { liveTexts } from './texts.ts'
+import { liveTexts } from '../../app/live/texts.ts'
 
 /** The design, the parts and the preset of a live or saved run. */
 export function WhatRuns(props: { source: Editor }): JSX.Element {

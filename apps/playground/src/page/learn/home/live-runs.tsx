@@ -1,7 +1,7 @@
 import { createSignal, Index, type JSX, onCleanup, Show } from 'solid-js'
 import type { LiveRunCard } from '../../../session/live-protocol.ts'
 import { useApp } from '../../app/context.ts'
-import { liveTexts } from '../../lab/live/texts.ts'
+import { liveTexts } from '../../app/live/texts.ts'
 import { Link } from '../../parts/link.tsx'
 import { serverSecret } from '../../session/secret.ts'
 import { translate } from '../../texts.ts'

@@ -4,7 +4,7 @@ import { createMemo, createSignal, createUniqueId, For, Index, type JSX, Show } 
 import { useApp } from '../../app/context.ts'
 import { createKnobVerdicts, type KnobVerdicts } from '../../app/knob-verdicts.ts'
 import { texts } from '../../texts.ts'
-import { GuideText } from '../guide-text/guide-text.tsx'
+import { GuideText } from '../../pictures/guide-text.tsx'
 
 /** Adjustable parameters of the experiment, with the verdict for each value. */
 export function Knobs(props: { knobs: readonly Knob[] }): JSX.Element {

@@ -1,6 +1,6 @@
 import { Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
-import { GuideText } from '../guide-text/guide-text.tsx'
+import { GuideText } from '../../pictures/guide-text.tsx'
 import { CodeText } from '../../parts/prose.tsx'
 import { texts } from '../../texts.ts'
 

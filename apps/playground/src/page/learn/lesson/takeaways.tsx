@@ -1,5 +1,5 @@
 import { For, type JSX, Show } from 'solid-js'
-import { GuideText } from '../guide-text/guide-text.tsx'
+import { GuideText } from '../../pictures/guide-text.tsx'
 
 /** Some lines of the guide under a heading: what to remember, or what other systems call it. */
 export function Takeaways(props: {

@@ -1,5 +1,5 @@
-import type { OperationCard } from '../../../session/protocol.ts'
-import { texts } from '../../texts.ts'
+import type { OperationCard } from '../../session/protocol.ts'
+import { texts } from '../texts.ts'
 
 /** Says how an operation ended. */
 export function outcomeOf({ outcome, invokedAt, endedAt }: OperationCard): string {

@@ -1,5 +1,5 @@
-import { ticksBetween } from '../../pictures/ticks.ts'
-import { countUpTo } from '../../run/changes.ts'
+import { ticksBetween } from '../pictures/ticks.ts'
+import { countUpTo } from '../run/changes.ts'
 
 /** A window on a run, with times in microseconds and positions in pixels. */
 export interface Scale {

@@ -1,4 +1,4 @@
-import type { CanvasTheme } from '../../stage/canvas-theme.ts'
+import type { CanvasTheme } from '../stage/canvas-theme.ts'
 import { type Scale, toX } from './scale.ts'
 
 /** Draws the cursor, and dims everything after it. */

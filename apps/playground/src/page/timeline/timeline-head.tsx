@@ -1,7 +1,7 @@
 import { type JSX, Show } from 'solid-js'
-import { useApp } from '../../app/context.ts'
-import { goToMark } from '../../app/navigation.ts'
-import { IconButton } from '../../parts/icon-button.tsx'
+import { useApp } from '../app/context.ts'
+import { goToMark } from '../app/navigation.ts'
+import { IconButton } from '../parts/icon-button.tsx'
 import {
   ChartGantt,
   ChevronsLeft,
@@ -9,8 +9,8 @@ import {
   Maximize,
   ZoomIn,
   ZoomOut,
-} from '../../parts/icons.tsx'
-import { texts } from '../../texts.ts'
+} from '../parts/icons.tsx'
+import { texts } from '../texts.ts'
 import type { TimeWindow } from './time-window.ts'
 
 const zoomStep = 1.6

@@ -1,9 +1,9 @@
 import type { Question } from '@lockstep/sim'
 import { For, type JSX, Show } from 'solid-js'
-import { useApp } from '../../app/context.ts'
-import { isRight } from '../../app/guide.ts'
-import { texts } from '../../texts.ts'
-import { GuideText } from './guide-text.tsx'
+import { useApp } from '../app/context.ts'
+import { isRight } from '../app/guide.ts'
+import { texts } from '../texts.ts'
+import { GuideText } from '../pictures/guide-text.tsx'
 
 /** The question or the task of a step. */
 export function StepQuestion(): JSX.Element {

@@ -1,7 +1,7 @@
 import { type JSX, onMount } from 'solid-js'
-import { useApp } from '../../app/context.ts'
-import type { PositionedTip } from '../../stage/tooltip.tsx'
-import { texts } from '../../texts.ts'
+import { useApp } from '../app/context.ts'
+import type { PositionedTip } from '../stage/tooltip.tsx'
+import { texts } from '../texts.ts'
 import { ScrubHandler, type Surface } from './scrub-handler.ts'
 
 /** The surface of the timeline: drag to scrub, wheel to zoom, arrow keys to step. */

@@ -1,9 +1,9 @@
 import { type JSX, Show } from 'solid-js'
-import { useApp } from '../../app/context.ts'
-import { focusIds } from '../../app/focus.ts'
-import { IconButton } from '../../parts/icon-button.tsx'
-import { Search, X } from '../../parts/icons.tsx'
-import { texts } from '../../texts.ts'
+import { useApp } from '../app/context.ts'
+import { focusIds } from '../app/focus.ts'
+import { IconButton } from '../parts/icon-button.tsx'
+import { Search, X } from '../parts/icons.tsx'
+import { texts } from '../texts.ts'
 
 /** The filter of the event list. */
 export function EventSearch(): JSX.Element {

@@ -1,12 +1,12 @@
 import { createMemo, type JSX, Show } from 'solid-js'
-import { useApp } from '../../app/context.ts'
-import { sentencesMatching } from '../../app/sentences.ts'
-import { VirtualList } from '../../parts/virtual-list.tsx'
-import { countUpTo } from '../../run/changes.ts'
-import type { Sentence } from '../../run/trace.ts'
-import { texts } from '../../texts.ts'
+import { useApp } from '../app/context.ts'
+import { sentencesMatching } from '../app/sentences.ts'
+import { VirtualList } from '../parts/virtual-list.tsx'
+import { countUpTo } from '../run/changes.ts'
+import type { Sentence } from '../run/trace.ts'
+import { texts } from '../texts.ts'
 import { EventSearch } from './event-search.tsx'
-import { translateFact } from '../../translate-run.ts'
+import { translateFact } from '../translate-run.ts'
 
 const rowHeight = 24
 

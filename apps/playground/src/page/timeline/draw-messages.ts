@@ -1,7 +1,7 @@
-import type { Flight } from '../../run/flights.ts'
-import type { Run } from '../../run/run.ts'
-import { traceGlyph } from '../../stage/glyphs.ts'
-import { epochColour, type CanvasTheme } from '../../stage/canvas-theme.ts'
+import type { Flight } from '../run/flights.ts'
+import type { Run } from '../run/run.ts'
+import { traceGlyph } from '../stage/glyphs.ts'
+import { epochColour, type CanvasTheme } from '../stage/canvas-theme.ts'
 import type { RowLayout } from './lanes.ts'
 import { type Scale, toX } from './scale.ts'
 

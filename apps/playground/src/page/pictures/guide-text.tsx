@@ -1,9 +1,9 @@
 import { createMemo, createUniqueId, For, type JSX, Match, Switch } from 'solid-js'
-import { useApp } from '../../app/context.ts'
-import { keepEqual } from '../../app/keep-equal.ts'
-import { type Part, partsOf } from '../../guide/parts.ts'
-import { Code } from '../../parts/prose.tsx'
-import { epochVariable } from '../../stage/canvas-theme.ts'
+import { useApp } from '../app/context.ts'
+import { keepEqual } from '../app/keep-equal.ts'
+import { type Part, partsOf } from '../guide/parts.ts'
+import { Code } from '../parts/prose.tsx'
+import { epochVariable } from '../stage/canvas-theme.ts'
 
 /** Renders guide text with participants in their colours, and glossary tooltips. Use `isPlain` inside a button. */
 export function GuideText(props: { text: string; isPlain?: boolean }): JSX.Element {

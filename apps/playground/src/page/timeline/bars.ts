@@ -1,7 +1,7 @@
-import type { OperationCard } from '../../../session/protocol.ts'
-import type { Finding } from '../../run/findings.ts'
-import type { Run } from '../../run/run.ts'
-import { translateOperation } from '../../translate-run.ts'
+import type { OperationCard } from '../../session/protocol.ts'
+import type { Finding } from '../run/findings.ts'
+import type { Run } from '../run/run.ts'
+import { translateOperation } from '../translate-run.ts'
 import type { RowLayout } from './lanes.ts'
 import { type Scale, toX } from './scale.ts'
 

@@ -1,4 +1,4 @@
-import type { CanvasTheme } from '../../stage/canvas-theme.ts'
+import type { CanvasTheme } from '../stage/canvas-theme.ts'
 import type { Bar } from './bars.ts'
 import type { Scale } from './scale.ts'
 

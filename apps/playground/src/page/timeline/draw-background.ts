@@ -1,8 +1,8 @@
 import type { Shape } from '@lockstep/sim'
-import type { Span } from '../../run/spans.ts'
-import type { Role } from '../../run/roles.ts'
-import { epochColour, type CanvasTheme } from '../../stage/canvas-theme.ts'
-import { texts } from '../../texts.ts'
+import type { Span } from '../run/spans.ts'
+import type { Role } from '../run/roles.ts'
+import { epochColour, type CanvasTheme } from '../stage/canvas-theme.ts'
+import { texts } from '../texts.ts'
 import { cutHeight, type RowLayout, type TimelineContent } from './lanes.ts'
 import { type Scale, tickPositions, ticks, toX } from './scale.ts'
 

@@ -1,10 +1,10 @@
 import type { NodeId } from '@lockstep/process'
-import { texts } from '../../texts.ts'
-import type { Finding } from '../../run/findings.ts'
-import type { Run } from '../../run/run.ts'
-import { roleSpans, type Role } from '../../run/roles.ts'
-import { type CutSpan, cutSpans, type Span, spans } from '../../run/spans.ts'
-import { participantName } from '../../translate-run.ts'
+import { texts } from '../texts.ts'
+import type { Finding } from '../run/findings.ts'
+import type { Run } from '../run/run.ts'
+import { roleSpans, type Role } from '../run/roles.ts'
+import { type CutSpan, cutSpans, type Span, spans } from '../run/spans.ts'
+import { participantName } from '../translate-run.ts'
 
 /** The timeline's content other than messages, computed once per change of the run. */
 export interface TimelineContent {
