@@ -1,4 +1,5 @@
 /** Exports for Lockstep's own labs and apps. They may change in any release. */
+export { serverKinds } from './lab/pictures.ts'
 export { type CompletedOperation, operationsIn } from './kit/checkers/operations.ts'
 export { defaultFaultWeights } from './kit/define-lab.ts'
 export { glyphOf, type Glyphs, quietGlyph } from './kit/glyphs.ts'
@@ -51,7 +52,7 @@ export {
 export { absentNames } from './faults/names.ts'
 export { faultReport, skippedReport, targetLabel } from './faults/report.ts'
 export { namesIn, withHolders, withNames } from './faults/targets.ts'
-export { EventCounts } from './figures/event-counts.ts'
+export { clusterOf, EventCounts } from './figures/event-counts.ts'
 export { cellCaveats } from './design/table.ts'
 export { faultPhases } from './figures/breakdown.ts'
 export { columnOf, contextOf } from './variation/context.ts'

@@ -1,4 +1,4 @@
-import type { Fact, Fault, Milliseconds, NodeId, Verdict } from '@lockstep/process'
+import type { Fact, Fault, Milliseconds, NodeId, Verdict, WordedFact } from '@lockstep/process'
 import type { TracedRun } from '@lockstep/patterns/lab'
 import type { JavaRecording } from '../traced/recording.ts'
 import type {
@@ -25,7 +25,7 @@ import type { AdjustmentsMessage } from './live-plan-protocol.ts'
 import type { LiveMessage, LiveRequest, Right } from './live-protocol.ts'
 import type { HistoryText, LiveStanding, LiveVerdictRequest } from './live-verdict-protocol.ts'
 import type { ArchivePart, ReplayMissed, ReplayRequest } from './saved-run-protocol.ts'
-import type { Harm, RuleVerdict, SystemOutline } from './system.ts'
+import type { Harm, RuleVerdict, ServerPlaces, SystemOutline } from './system.ts'
 
 export type { OperationCard, Rows, RunVocabulary, ShownSummary, SummaryChange }
 
@@ -140,6 +140,7 @@ export type FromSession =
       readonly epoch: string
       readonly speech: RunVocabulary
       readonly system?: SystemOutline
+      readonly places?: ServerPlaces
       /** What the scenario names and does not have. The faults of those names are skipped. */
       readonly warning?: LocalizedMessage
       readonly editing?: Editing
@@ -190,6 +191,8 @@ export type FromSession =
       readonly end: number
       readonly marks: Readonly<Record<string, number>>
       readonly harm?: Harm
+      /** Why a simulation was violated, if its lab can tell. */
+      readonly cause?: WordedFact
       readonly live?: LiveStanding
     }
   | {

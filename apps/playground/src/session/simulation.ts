@@ -30,7 +30,7 @@ import {
 } from '@lockstep/sim/internal'
 import type { Editing } from './experiment-protocol.ts'
 import type { FromSession, LocalizedMessage } from './protocol.ts'
-import { harmOf, systemOf, withNamedRules } from './system.ts'
+import { harmOf, placesOf, systemOf, withNamedRules } from './system.ts'
 import { errorResponse, localizedMessage } from './localized-message.ts'
 
 const stepsPerTurn = 1_000
@@ -179,7 +179,7 @@ export class Simulation {
   #open(fromRow: number): void {
     const { lab, request, scenario, send, editing } = this.#options
     this.#fromRow = fromRow
-    this.#rows = new RowsBuilder(lab.views, fromRow)
+    this.#rows = new RowsBuilder(lab.views, fromRow, lab.form)
     const clients = [
       ...new Set([...this.#execution.clients, ...operatorsOf(this.#execution.scenario)]),
     ]
@@ -200,6 +200,7 @@ export class Simulation {
       epoch: lab.views.legend.epoch,
       speech: vocabularyOf(lab, resolved),
       ...systemOf(lab, resolved),
+      ...placesOf(lab, resolved),
       ...(next !== undefined && { next }),
       ...(editing && { editing: editing() }),
       ...(this.#warning && { warning: this.#warning }),
@@ -225,6 +226,7 @@ export class Simulation {
     if (this.#rows === undefined) this.#open(this.#processedRows)
     const run = this.#execution.finish()
     this.#result = run
+    const cause = run.verdict.is === 'violated' ? lab.form?.causeOf?.(run) : undefined
     send({ type: 'history', operations: historyCards(run.history, lab.views) })
     send({
       type: 'judged',
@@ -235,6 +237,7 @@ export class Simulation {
       end: run.end,
       marks: Object.fromEntries(run.marks),
       ...harmOf(lab, run),
+      ...(cause && { cause }),
     })
   }
 }

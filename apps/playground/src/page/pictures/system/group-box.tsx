@@ -1,34 +1,22 @@
 import type { GroupOutline } from '@lockstep/sim'
-import { createMemo, createSignal, Index, type JSX, Show } from 'solid-js'
+import { Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
 import { ChevronRight } from '../../parts/icons.tsx'
-import { Menu, type PositionedMenu } from '../../parts/menu.tsx'
 import { nodeLabelOf } from '../../stage/accessible-name.ts'
 import { epochVariable } from '../../stage/canvas-theme.ts'
-import { loadMenu } from '../../stage/load-controls.ts'
 import { texts } from '../../texts.ts'
 import { speakerOf } from '../../translate-run.ts'
 import { type PictureInput, subjectMark } from '../picture-input.ts'
-import { type HeldRow, isEnsemble, type Member, membersOf, rowsReserved } from './parts.ts'
+import { type Member, membersOf } from './parts.ts'
 import { systemTexts } from './texts.ts'
 
-/** The contents of a group's box: its title, which opens it, and its members. */
+/** An ensemble in a lesson's tiers: its title, which opens it, and its members. */
 export function GroupBox(props: {
   input: PictureInput
   group: GroupOutline
   open: () => void
-  /** Replaces the group's own, on the card of a replica. */
-  title?: string | undefined
-  /** The most rows of all its members. */
-  rows?: number
 }): JSX.Element {
-  const { model } = useApp()
-  const title = (): string => props.title ?? speakerOf(props.input.run).say(props.group.title)
-  const members = createMemo(() => membersOf(props.input, props.group, props.rows))
-  // It depends on the rows of the run, and not on the moment.
-  const reserved = createMemo(() =>
-    ((run) => run && rowsReserved(run, props.group, props.rows))(model.run()),
-  )
+  const title = (): string => speakerOf(props.input.run).say(props.group.title)
   return (
     <>
       <button
@@ -43,18 +31,11 @@ export function GroupBox(props: {
       <Show when={props.group.note}>
         {(note) => <p class="group-note">{speakerOf(props.input.run).say(note())}</p>}
       </Show>
-      <ul
-        class="group-members"
-        classList={{ ensemble: isEnsemble(props.input.run, props.group) }}
-        style={{ '--rows': reserved() }}
-      >
-        <Index each={members()}>
+      <ul class="group-members">
+        <Index each={membersOf(props.input, props.group)}>
           {(member) => (
             <li data-subject={subjectMark(props.input, member().id)}>
               <SmallNode member={member()} />
-              <Show when={!isEnsemble(props.input.run, props.group)}>
-                <Rows rows={member().rows} fallback={stateOf(member())} />
-              </Show>
             </li>
           )}
         </Index>
@@ -63,44 +44,8 @@ export function GroupBox(props: {
   )
 }
 
-function stateOf({ status, note, role }: Member): string {
-  return status === 'up' ? note || role : texts.pictures[status]
-}
-
-/** What a server holds, or else its state in a word. */
-export function Rows(props: { rows: readonly HeldRow[]; fallback: string }): JSX.Element {
-  return (
-    <div class="member-rows">
-      <Index each={props.rows} fallback={<p>{props.fallback}</p>}>
-        {(row) => (
-          <p
-            class="held"
-            classList={{ wrong: row().isWrong, coloured: row().colour !== undefined }}
-            style={{ '--epoch': epochVariable(row().colour) }}
-            title={`${row().name} ${row().value}`}
-          >
-            <span>{row().name}</span>
-            <b>{row().value}</b>
-          </p>
-        )}
-      </Index>
-    </div>
-  )
-}
-
-/** A click opens the node's menu. In the Lab it selects nothing, because the inspector would move the picture. */
 function SmallNode(props: { member: Member }): JSX.Element {
   const { model, view, guide } = useApp()
-  const [menu, setMenu] = createSignal<PositionedMenu>()
-  const act = (event: MouseEvent & { readonly currentTarget: HTMLElement }): void => {
-    event.preventDefault()
-    const target = { kind: 'node', id: props.member.id } as const
-    if (view.screen() !== 'lab') model.select(target)
-    const { left: x, bottom: y } = event.currentTarget.getBoundingClientRect()
-    void loadMenu(model, view, target).then((offer) =>
-      setMenu(offer && { ...offer, x, y, openedBy: event }),
-    )
-  }
   const description = (): string =>
     nodeLabelOf(props.member) + (props.member.isCutOff ? ` · ${texts.pictures.cutOff}` : '')
   const isSelected = (): boolean => {
@@ -119,7 +64,7 @@ function SmallNode(props: { member: Member }): JSX.Element {
           highlighted: view.screen() === 'lesson' && guide.targets().includes(props.member.id),
           'cut-off': props.member.isCutOff,
         }}
-        data-node={props.member.id}
+        data-participant={props.member.id}
         data-role={props.member.summary?.role ?? ''}
         data-state={props.member.status}
         data-shape={props.member.summary?.shape}
@@ -127,12 +72,9 @@ function SmallNode(props: { member: Member }): JSX.Element {
         aria-label={description()}
         aria-haspopup="menu"
         title={description()}
-        onClick={act}
-        onContextMenu={act}
       >
         {props.member.label}
       </button>
-      <Show when={menu()}>{(at) => <Menu at={at()} close={() => setMenu(undefined)} />}</Show>
     </>
   )
 }
