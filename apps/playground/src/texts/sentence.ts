@@ -47,11 +47,11 @@ export const sentence = {
   'now.majority-elected': '{@node} leads the majority after {time}',
   'now.majority-leaderless': 'The majority has no leader yet',
   'now.stale': '{@node} still calls itself leader, but can commit nothing',
-  'now.stale-isolated':
-    '{@node} is isolated. It still calls itself leader, but can commit nothing',
+  'now.stale-isolated': '{@node} is isolated. It still calls itself leader, but can commit nothing',
   'now.stale-cut-off': '{@node} is cut off. It still calls itself leader, but can commit nothing',
   'now.quorum-down': '{down} of {voters} nodes {down?is|are} down, so there is no quorum',
   'now.no-quorum': 'There is no quorum',
+  'now.masterless': 'No replica has taken over yet',
   'now.master': '{@node} is the master now',
   'now.promoted': '{@node} was promoted to master after {time}',
 

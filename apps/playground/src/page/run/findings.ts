@@ -1,6 +1,6 @@
 import type { Fact } from '@lockstep/process'
 import type { OperationCard } from '../../session/protocol.ts'
-import type { RuleVerdict } from '../../session/system.ts'
+import type { Harm, RuleVerdict } from '../../session/system.ts'
 import type { Run } from './run.ts'
 
 /** A violation, with its position in the run. */
@@ -49,4 +49,11 @@ function rowOfLastResponse(run: Run, operations: readonly OperationCard[]): numb
   if (run.header.world !== 'live' || operations.length === 0) return run.trace.length - 1
   // The end of a live run moves on.
   return run.trace.rowAt(Math.max(...operations.map((one) => one.endedAt ?? one.invokedAt)))
+}
+
+/** The same findings. One that only the final reads reveal moves to the event that did its harm, if that is known. */
+export function fromHarm(findings: readonly Finding[], harm: Harm | undefined): readonly Finding[] {
+  return findings
+    .map((one) => (one.by === harm?.rule ? { ...one, row: Math.min(one.row, harm.row) } : one))
+    .sort((a, b) => a.row - b.row)
 }

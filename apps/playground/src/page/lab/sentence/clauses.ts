@@ -82,6 +82,7 @@ function leadershipClauses(situation: Situation): readonly Clause[] {
   const { action, harm, effect, goodNews } = weights
   const time = succession?.after === undefined ? undefined : exactTime(succession.after)
   if (leadership === undefined) {
+    if (situation.lacksMaster) return [clause('now.masterless', effect)]
     const fields = { node: succession?.node, time }
     return succession ? [clause(time ? 'now.promoted' : 'now.master', effect, fields)] : []
   }
@@ -105,7 +106,9 @@ function leadershipClauses(situation: Situation): readonly Clause[] {
   const fields = { node: leadership.leader, time }
   if (stale !== undefined)
     return [clause(time ? 'now.majority-elected' : 'now.majority-leader', action, fields), stale]
-  const isUnchanged = !isUntouched && succession !== undefined
+  // A leader that stops gracefully has handed over just before.
+  const actedAt = (change ?? faults[0])?.since ?? 0
+  const isUnchanged = succession !== undefined && succession.at + secondUs <= actedAt
   return [
     clause(time ? 'now.elected' : isUnchanged ? 'now.same-leader' : 'now.leader', effect, fields),
   ]

@@ -55,6 +55,14 @@ export function leadershipAt(run: Run, row: number, members: readonly NodeId[]):
   return { is: 'no-quorum', down, voters: voters.length, stale }
 }
 
+/** Whether Sentinel has yet to replace a Redis master that is away. */
+export function lacksMaster(run: Run, row: number, away: readonly NodeId[]): boolean {
+  const masters = run
+    .nodesAt(row)
+    .filter((id) => run.summaries.after(id, row)?.noteFact?.say === 'note-master')
+  return masters.length > 0 && masters.every((id) => away.includes(id))
+}
+
 function isLeading(summary: Summary | undefined): boolean {
   return summary?.shape === 'double-ring' || summary?.noteFact?.say === 'note-leader'
 }

@@ -76,7 +76,8 @@ export class Observations {
     } else if (kind === 'send' || kind === 'drop') {
       // A live client's message to a dead server is dropped without being sent.
       const isRequest = kind === 'send' || run.header.world === 'live'
-      if (isRequest && peer !== undefined && run.isClient(node)) this.requests.send(node, peer, at)
+      if (isRequest && peer !== undefined && run.isClient(node))
+        this.requests.send(node, peer, name, at)
     } else if (kind === 'ok' || kind === 'fail' || kind === 'info') {
       const isSuccess = kind === 'ok' && name !== 'rejected'
       const refusal = isSuccess && name !== '' ? name : undefined

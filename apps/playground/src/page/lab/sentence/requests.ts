@@ -7,7 +7,9 @@ export interface Request {
   readonly start: number
   /** Infinity while it is open. */
   end: number
-  /** The server that its client has last written to, by time. */
+  /** The name of its first message. Others, such as a question for the members, go to any server. */
+  message: string | undefined
+  /** The server that has last been sent such a message, by time. */
   readonly server: Changes<NodeId>
   isSuccess: boolean
   /** A correct answer that gives the client nothing, such as 'sold out'. */
@@ -42,16 +44,24 @@ export class Requests {
     if (wasIdle) this.#endOutage(this.#lastEnd + idleUs, false)
     this.#beginOutage(at)
     const unanswered = { end: Number.POSITIVE_INFINITY, isSuccess: false, refusal: undefined }
-    const request: Request = { client, start: at, server: new Changes(), ...unanswered }
+    const request: Request = {
+      client,
+      start: at,
+      message: undefined,
+      server: new Changes(),
+      ...unanswered,
+    }
     this.all.push(request)
     this.#open.set(id, request)
   }
 
   /** A message does not name its request. Of several open ones, it belongs to the one that has sent none yet. */
-  send(client: NodeId, server: NodeId, at: number): void {
+  send(client: NodeId, server: NodeId, message: string, at: number): void {
     const own = [...this.#open.values()].filter((one) => one.client === client)
-    const request = own.length === 1 ? own[0] : own.find((one) => one.server.values.length === 0)
-    if (request?.server.values.at(-1) !== server) request?.server.record(at, server)
+    const request = own.length === 1 ? own[0] : own.find((one) => one.message === undefined)
+    if (request === undefined) return
+    request.message ??= message
+    if (request.message === message) request.server.record(at, server)
   }
 
   end(id: number, at: number, outcome: Pick<Request, 'isSuccess' | 'refusal'>): void {

@@ -1,6 +1,9 @@
-import { createMemo, type JSX, on } from 'solid-js'
+import type { WordedFact } from '@lockstep/process'
+import { type Accessor, createMemo, type JSX, on, untrack } from 'solid-js'
 import { useApp } from '../../app/context.ts'
 import { findingsIn } from '../../app/findings.ts'
+import type { Model } from '../../app/model.ts'
+import { type Finding, fromHarm } from '../../run/findings.ts'
 import { language, texts, translations } from '../../texts.ts'
 import { speakerOf, translateFact } from '../../translate-run.ts'
 import { Narrator } from './narrator.ts'
@@ -11,14 +14,14 @@ export function Sentence(): JSX.Element {
   const { model } = useApp()
   const { shown } = model.player
   const header = createMemo(() => model.run()?.header)
-  const findings = createMemo(() => findingsIn(model))
+  const violations = createViolations(model)
   const narrator = createMemo(() => {
     const current = header()
     return current && new Narrator(current, translations())
   })
   const situation = createMemo(() => {
     const run = model.run()
-    return run && situationAt(run, shown(), findings())
+    return run && situationAt(run, shown(), violations().findings)
   })
   const text = createMemo((): string => {
     const traced = model.traced()
@@ -28,8 +31,7 @@ export function Sentence(): JSX.Element {
     if (run === undefined || now === undefined || teller === undefined) return ''
     const { violation } = now
     if (violation === undefined) return teller.tell(now, language())
-    const judged = model.recording.judged()
-    const cause = violation.text === judged?.verdict.text ? judged.cause : undefined
+    const cause = violations().causeOf(violation)
     return teller.tellViolation(
       [violation.text, translateFact(run, violation)],
       cause && [cause.text, speakerOf(run).say(cause)],
@@ -57,4 +59,25 @@ export function Sentence(): JSX.Element {
       </span>
     </>
   )
+}
+
+interface Violations {
+  readonly findings: readonly Finding[]
+  causeOf(finding: Finding): WordedFact | undefined
+}
+
+/** A run that is being extended has no verdict, but what has happened in it stays true. */
+function createViolations(model: Model): Accessor<Violations> {
+  return createMemo((before?: Violations): Violations => {
+    const judged = model.recording.judged()
+    const isExtended = judged === undefined && model.run()?.header.editing?.isExtension === true
+    if (isExtended && before !== undefined) {
+      const { row } = untrack(model.player.shown)
+      return { ...before, findings: before.findings.filter((one) => one.row <= row) }
+    }
+    return {
+      findings: fromHarm(findingsIn(model), judged?.harm),
+      causeOf: ({ text }) => (text === judged?.verdict.text ? judged.cause : undefined),
+    }
+  })
 }

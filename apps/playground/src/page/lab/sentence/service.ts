@@ -73,12 +73,12 @@ function judged(
 ): Service {
   const { at } = traffic
   const recovered = outage && ({ is: 'recovered', outage: outage.to - outage.from } as const)
-  // A request that was under way says little about what has followed.
-  const sample = recent.filter(
-    ({ start, end }) => start >= from && end <= at && end > at - recentUs,
-  )
+  // A request that was under way says little about what has followed, unless it has ended the outage.
+  const tells = ({ start, end, isSuccess }: Request): boolean =>
+    start >= from || (isSuccess && end === outage?.to)
+  const sample = recent.filter((one) => tells(one) && one.end <= at && one.end > at - recentUs)
   const successes = sample.filter(({ isSuccess }) => isSuccess)
-  if (successes.length === 0 && outage === undefined) return { is: 'unknown' }
+  if (successes.length === 0) return { is: 'unknown' }
   const failures = sample.filter(({ isSuccess }) => !isSuccess)
   const waiting = recent.filter(({ start, end }) => end > at && at - start >= waitUsMin)
   const unserved = [...failures, ...waiting]
@@ -88,7 +88,7 @@ function judged(
   const isOfOthers = ({ server }: Request): boolean => !servers.includes(server.after(at) ?? '')
   const longest = waiting.find(isOfOthers)
   // Right after an outage, the requests that have waited for its end are about to get their answers.
-  if (successes.length > 0) {
+  if (at > from) {
     if (failures.filter(isOfOthers).length >= failingShareMin * sample.length)
       return { is: 'some-fail' }
     if (longest !== undefined) return { is: 'some-wait', longest: at - longest.start }

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/process'
 import type { Finding } from '../../run/findings.ts'
 import type { Run } from '../../run/run.ts'
 import { type Condition, faultsInForce, lastChange } from './conditions.ts'
-import { clustersAt, type Leadership, leadershipAt } from './leadership.ts'
+import { clustersAt, lacksMaster, type Leadership, leadershipAt } from './leadership.ts'
 import { observationsOf, type Succession } from './observations.ts'
 import { type Service, serviceOf } from './service.ts'
 
@@ -21,6 +21,7 @@ export interface Situation {
   readonly leadership: Leadership | undefined
   /** The last new leader or master. `after` is the time from the last action, if it has followed that. */
   readonly succession: (Succession & { readonly after: number | undefined }) | undefined
+  readonly lacksMaster: boolean
   readonly service: Service
   /** A broken rule, until the next fault. The verdict goes on showing it. */
   readonly violation: Finding | undefined
@@ -66,6 +67,7 @@ export function situationAt(
       ...succession,
       after: isAfter ? succession.at - last.at : undefined,
     },
+    lacksMaster: lacksMaster(run, row, away),
     service: serviceOf({ requests: observations.requests, at, changedAt: last?.at, faulty: away }),
     violation: findings.find((one) => one.row <= row && timeOf(run, one) >= lastFaultAt),
   }
