@@ -51,6 +51,7 @@ export const sentence = {
   'now.stale-cut-off': '{@node} is cut off. It still calls itself leader, but can commit nothing',
   'now.quorum-down': '{down} of {voters} nodes {down?is|are} down, so there is no quorum',
   'now.no-quorum': 'There is no quorum',
+  'now.masterless': 'No replica has taken over yet',
   'now.master': '{@node} is the master now',
   'now.promoted': '{@node} was promoted to master after {time}',
 
