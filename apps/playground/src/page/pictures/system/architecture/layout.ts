@@ -10,7 +10,8 @@ const cardMins = [
 const gapPx = 6
 /** The share of the width that the links between the tiers get, in a narrow box and in a wide one. */
 const linksShare = { narrow: 0.1, wide: 0.28 } as const
-const narrowPx = 560
+/** A box below this width has little room between its tiers. */
+export const narrowPx = 560
 
 /** The area of each card, by tier. Tiers stand side by side, and each spreads its cards over the height. */
 export function layOut(counts: readonly number[], box: Size): readonly (readonly Rect[])[] {

@@ -6,6 +6,7 @@ import { epochVariable } from '../../../stage/canvas-theme.ts'
 import { speakerOf } from '../../../translate-run.ts'
 import { CaptionTexts } from '../../svg-parts.tsx'
 import { type Curve, partOf, pathOf } from './curves.ts'
+import { narrowPx } from './layout.ts'
 import { type CardNumbers, drawnMessages } from './traffic.ts'
 
 /** The arrow grows during this share of its time, and then stands. */
@@ -37,7 +38,8 @@ export function Messages(props: {
         const [, , { x, y }] = partOf(curve, labelShares[(slot + i) % labelShares.length] ?? 0)
         return [x - widthOf(text) / 2, Math.max(8, y - 11)] as const
       })
-      captions.place({ text, look: 'message', colour }, places)
+      // In a narrow box a label would cover the cards.
+      if (width >= narrowPx) captions.place({ text, look: 'message', colour }, places)
       const reach = flight.fate === 'delivered' || flight.fate === 'flying' ? 1 : lostAt
       const share = Math.min(reach, 0.05 + progress / growth)
       return { curve: partOf(curve, share), colour, isLost: reach < 1 && share === reach }
