@@ -23,7 +23,7 @@ const pictures: Readonly<Record<string, (page: Page, lang: Language) => Promise<
     await choose(page, 'failure', 'pause')
     await choose(page, 'fence', 'false')
     await verdict(page, 'violated').waitFor()
-    await page.getByTestId('system').waitFor()
+    await page.getByTestId('tiers').waitFor()
   },
   async compare(page, lang) {
     const before = await openLab(page, lang)

@@ -90,14 +90,16 @@ function check(config: LockLabConfig): void {
   mustBeBelow('slavesSyncTimeout', syncTimeoutMs, timeoutMs, why)
 }
 
-/** The new experiment of locks, which has one lock. A sale holds it for a while, so the clients ask less often than elsewhere. */
+/** A sale holds its lock for a while, so the clients ask less often than elsewhere. */
+const load = { clients: 4, fromMs: 2_000, thinkMs: 150 } as const
+
+/** The new experiment of locks. */
 export const form: Form<LockLabConfig, LockOp, LockValue> = {
   name: 'Locks',
   note: 'Each client asks one application, and does not fail over.',
-  blank: {
-    load: { clients: 4, fromMs: 2_000, thinkMs: 150, mix: { firstShare: 1 } },
-    work: { script: [], timeoutMs: 3_000 },
-  },
+  blank: { load, work: { script: [], timeoutMs: 3_000 } },
+  // With a second lock, the picture would show two holders at once, although nothing is wrong.
+  opening: { scenario: { load: { ...load, mix: { firstShare: 1 } } } },
   presets,
   settings: [
     { name: 'nodes', label: 'Applications', isServers: true, values: [1, 2, 4] },

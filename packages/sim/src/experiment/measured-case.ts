@@ -35,24 +35,19 @@ export function measurementOf(lab: Lab, scenario: ResolvedScenario): Measurement
 
 /**
  * A scenario's faults, and all else in which it differs from its preset's newly opened experiment. The seed, the time
- * of the first fault, the duration and the callers' pause are no part of it. The lab's default mix is no difference
- * either, because a stored scenario that names no mix has it.
+ * of the first fault, the duration and the callers' pause are no part of it, and neither is the mix with which the
+ * page opens.
  */
 export function caseNameOf(lab: Lab, scenario: ResolvedScenario): string {
   const preset = presetOf(lab, scenario)
   const blank = newExperiment(lab)
-  const opened = writeOut(lab, preset ? withOpenedPreset(lab, blank, preset) : blank)
-  const usual = valuesIn(lab, opened)
-  const unmixed = valuesIn(lab, {
-    ...opened,
-    ...(opened.load && { load: { ...opened.load, mix: {} } }),
-  })
+  const usual = valuesIn(lab, writeOut(lab, preset ? withOpenedPreset(lab, blank, preset) : blank))
   const own = valuesIn(lab, scenario)
+  const openingMix = Object.entries(lab.form?.opening?.scenario.load?.mix ?? {})
   const changes = [...new Set([...own.keys(), ...usual.keys()])]
     // A switch that is left out is off.
-    .filter((key) =>
-      [usual, unmixed].every((one) => (own.get(key) ?? 'false') !== (one.get(key) ?? 'false')),
-    )
+    .filter((key) => (own.get(key) ?? 'false') !== (usual.get(key) ?? 'false'))
+    .filter((key) => !openingMix.some(([name, n]) => key === `load.${name}` && own.get(key) === `${n}`))
     .sort()
     .map((key) => `${key}=${own.get(key) ?? ''}`)
   const faults = scenario.faults.toSorted(

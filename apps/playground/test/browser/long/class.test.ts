@@ -64,10 +64,10 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
 
     await guest.getByTestId('guest-name').fill('<b>张三')
     await guest.keyboard.press('Enter')
-    const leader = guest.locator('[data-group=zookeeper] [data-role=leader]').first()
+    const leader = guest.locator('.server-mark.leader [data-participant]').first()
     await leader.waitFor()
     await operate(guest, 'buy 1')
-    const victim = (await leader.getAttribute('data-node')) ?? ''
+    const victim = (await leader.getAttribute('data-participant')) ?? ''
     await leader.click()
     await guest
       .getByRole('menuitem', { name: /^Kill / })
@@ -77,7 +77,7 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
     const deeds = viewer.getByTestId('live-actions').getByRole('button', { name: '<b>张三 #1' })
     await deeds.filter({ hasText: 'buyer 1 buys' }).waitFor()
     await deeds.filter({ hasText: 'is killed' }).waitFor()
-    await viewer.locator(`[data-node=${victim}][data-status=down]`).waitFor()
+    await viewer.locator(`[data-participant=${victim}][data-status=down]`).waitFor()
     await type(viewer, 'buy 2')
     await viewer.getByText('This link is only for watching.').waitFor()
     expect(await guest.getByTestId('conclude').count()).toBe(0)
