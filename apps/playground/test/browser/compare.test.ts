@@ -48,10 +48,11 @@ describe.skipIf(!findChromium())('a comparison', () => {
       page.getByRole('region', { name: side, exact: true }).locator('[data-participant=n1]')
     for (const side of ['A', 'B', 'A']) {
       await node(side).click()
+      await page.getByRole('menuitem', { name: 'More…' }).click()
       for (const name of ['More…', /^Inspect/]) await page.getByRole('menuitem', { name }).click()
       await page.getByRole('heading', { name: `${side} · Node` }).waitFor()
     }
-    await node('A').click({ button: 'right' })
+    await node('A').click()
     await page.getByRole('menuitem', { name: /^Kill/ }).click()
     await page.getByText('This run is only for comparison').waitFor()
 
@@ -94,7 +95,7 @@ describe.skipIf(!findChromium())('a comparison', () => {
     const row = (id) =>
       page.locator(`[data-testid=differences][aria-busy=false] [data-row=${id}] td`)
     await row('changes').getByText('A and B are the same').waitFor()
-    await page.locator('[data-choice="like=curator"]').click()
+    await page.locator('[data-choice=like] select').selectOption('curator')
     await row('changes').getByText('Curator').waitFor()
     expect(await row('changes').allInnerTexts()).toEqual(['Redisson', 'Curator'])
     expect(await row('cause').allInnerTexts()).toEqual([
@@ -102,7 +103,7 @@ describe.skipIf(!findChromium())('a comparison', () => {
       expect.stringContaining('session'),
     ])
     const edges = await page
-      .locator('.answer-table td, .column .party')
+      .locator('.answer-table td, .column [data-participant]')
       .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().right))
     expect(Math.max(...edges)).toBeLessThanOrEqual(1366)
     expect(errors).toEqual([])

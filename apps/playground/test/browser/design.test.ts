@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { labNamed } from '../../src/areas.ts'
 import { findChromium, Playground } from './browser.ts'
-import { choose, openTool, traceHash, unfold, verdict } from './lab.ts'
+import { choose, open, openTool, traceHash, unfold, verdict } from './lab.ts'
 import { serveStatic } from './static-host.ts'
 
 const chosen = (page: Page, part: string) =>
@@ -22,7 +22,8 @@ describe.skipIf(!findChromium())('the shop, on a static host,', () => {
     const { page, errors } = await playground.open('')
     await page.getByTestId('way-shop').click()
     expect(await verdict(page, 'violated').innerText()).toContain('Oversold')
-    await page.waitForURL(new RegExp(`at=${labNamed('shop').form?.opening?.atMs}\\b`))
+    await open(page, 'setup')
+    await openTool(page, 'pictures')
     await page.getByTestId('tab-code').click()
     await page.getByRole('button', { name: 'Next design' }).click()
     await page.getByTestId('code').locator('[data-token=keyword]:text-is("synchronized")').waitFor()
@@ -83,8 +84,10 @@ describe.skipIf(!findChromium())('the shop, on a static host,', () => {
     const row = table('complete').getByRole('row', { name: /^Redis lock/ })
     await row.locator('.own').getByText('oversold').click()
     await expect.poll(() => chosen(page, 'design')).toBe('redis-lock')
+    await openTool(page, 'pictures')
     await page.locator('[data-standing=violated]').first().waitFor()
     await page.getByTestId('waterfall').getByText('unfinished').waitFor()
+    await openTool(page, 'designs')
     await table('complete').getByText('Then, one order for each buyer').waitFor()
     await table('complete').getByRole('button', { name: 'Unique key' }).click()
     await expect.poll(() => chosen(page, 'design')).toBe('unique-key')

@@ -4,6 +4,7 @@ import { GrpcClient } from '@lockstep/testing/etcd-client'
 import { expect, onTestFinished, test } from 'vitest'
 import { judgeSaved } from '../../src/live/verdict/judge-saved.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
+import { open, openTool } from './lab.ts'
 import { clickEachExample, finalVerdict, greetWithEtcdctl, succeeds } from './offered-commands.ts'
 
 const hasEtcdctl = isAvailable(
@@ -21,6 +22,7 @@ test.runIf(findChromium() && hasEtcdctl)(
     page.setDefaultTimeout(90_000)
     await drawSeldom(page)
     await page.getByTestId('way-live').click()
+    await open(page, 'setup')
     const command = page.getByTestId('gateway-command')
     const client = new GrpcClient(/http:[^, ]+/.exec(await command.innerText())?.[0] as string)
     onTestFinished(() => client.close())
@@ -28,14 +30,15 @@ test.runIf(findChromium() && hasEtcdctl)(
 
     await greetWithEtcdctl(page)
     await succeeds(page, 'put x 777')
+    await openTool(page, 'pictures')
     await page.getByRole('cell', { name: 'x=777' }).nth(2).waitFor()
 
     await client.watch('<b>watched')
     await expect.poll(() => client.put('果', 'apple'), { timeout: 90_000 }).toHaveProperty('header')
     await succeeds(page, 'get 果', /^ok.*apple/s)
     expect(await finalVerdict(page)).toBe('holds')
-    await page.getByTestId('verdict').click()
     await page.getByTestId('not-judged').getByText('wrote greeting, 果').waitFor()
+    await open(page, 'share')
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       page.getByTestId('save-run').click(),

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { labs } from '../../src/areas.ts'
 import { findChromium, Playground } from './browser.ts'
-import { verdict } from './lab.ts'
+import { openTool, verdict } from './lab.ts'
 import { speakers } from './speakers.ts'
 
 /** The first violation of an experiment: its sentence, operations, and the time of the last response. */
@@ -55,6 +55,7 @@ describe.skipIf(!findChromium()).each(speakers)('evidence in the language $langu
       const { seenAt } = await proofOf(id)
       const { page, errors } = await open(id)
       await opened(page)
+      await openTool(page, 'events')
       await page.keyboard.press('g')
       const scrubber = page.getByTestId('scrubber')
       await scrubber.and(page.locator(`[aria-valuenow="${seenAt}"]`)).waitFor()

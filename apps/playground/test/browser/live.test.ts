@@ -3,7 +3,7 @@ import { op, WireClient } from '@lockstep/testing/zookeeper-client'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { labNamed } from '../../src/areas.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
-import { goLive } from './lab.ts'
+import { goLive, open } from './lab.ts'
 import { succeeds } from './offered-commands.ts'
 
 /**
@@ -50,7 +50,7 @@ describe.skipIf(!findChromium())('the live run of a lesson', () => {
     await succeeds(page, line)
 
     const victim = (state: string) => page.locator(`[data-node="${last}"][data-status="${state}"]`)
-    await victim('up').click({ button: 'right' })
+    await victim('up').click()
     await page.getByRole('menuitem', { name: /^Kill / }).click()
     await victim('down').waitFor()
 
@@ -65,6 +65,7 @@ describe.skipIf(!findChromium())('the live run of a lesson', () => {
     page.setDefaultTimeout(90_000)
     await drawSeldom(page)
     await goLive(page)
+    await open(page, 'setup')
     const port = Number((await page.getByTestId('gateway-command').innerText()).split(':').at(-1))
     const writes = async () => {
       const client = await WireClient.open(port)

@@ -4,14 +4,15 @@ import { delimiter, join } from 'node:path'
 import { inDirectory, ServerProcess } from '@lockstep/servers'
 import type { Page } from 'playwright-core'
 import { expect, onTestFinished } from 'vitest'
-import { openTool, type } from './lab.ts'
+import { type } from './lab.ts'
 
 /** Sends an operation, and returns its outcome with the console's words. */
 export async function outcomeOf(page: Page, send: string | (() => Promise<void>)): Promise<string> {
-  const ended = page.getByTestId('console-output').locator('li:not([data-outcome="invoke"])')
-  const before = await ended.count()
+  const entries = page.getByTestId('console-output').locator('li[data-outcome]')
+  const before = await entries.count()
   await (typeof send === 'string' ? type(page, send) : send())
-  const entry = ended.nth(before)
+  await entries.nth(before).waitFor()
+  const entry = entries.first().and(page.locator(':not([data-outcome="invoke"])'))
   return `${await entry.getAttribute('data-outcome')}: ${await entry.innerText()}`
 }
 
@@ -25,7 +26,7 @@ export async function succeeds(
 }
 
 export async function clickEachExample(page: Page): Promise<void> {
-  await openTool(page, 'client')
+  await page.locator('.console .example').first().waitFor()
   const examples = await page.locator('.console .example').all()
   expect(examples.length).toBeGreaterThan(1)
   for (const example of examples) await succeeds(page, () => example.click())
@@ -53,6 +54,7 @@ export async function greetWithEtcdctl(page: Page): Promise<void> {
 
 /** Concludes the run, and returns its final verdict. */
 export async function finalVerdict(page: Page): Promise<string | null> {
+  await page.getByTestId('verdict').click()
   await page.getByTestId('conclude').click()
   return page.locator('[data-testid=verdict-line][data-stage=final]').getAttribute('data-verdict')
 }

@@ -5,7 +5,7 @@ import { labs } from '../../src/areas.ts'
 import { en } from '../../src/texts/en.ts'
 import { zh } from '../../src/texts/zh.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
-import { traceHash, type, verdict } from './lab.ts'
+import { open, openTool, traceHash, type, verdict } from './lab.ts'
 
 const [lab] = labs as [(typeof labs)[number]]
 const { experiments } = lab
@@ -14,6 +14,7 @@ const leader = '[data-node][data-role="leader"][data-status="up"]'
 
 /** Steps forward through the run until an element is visible. */
 async function walkUntil(page: Page, selector: string): Promise<void> {
+  await openTool(page, 'events')
   const scrubber = page.getByTestId('scrubber')
   await scrubber.focus()
   while ((await page.locator(selector).count()) === 0) {
@@ -32,7 +33,7 @@ async function walkUntil(page: Page, selector: string): Promise<void> {
 /** Crashes the visible leader by a click. Returns its name. */
 async function crashLeader(page: Page, texts = en): Promise<string> {
   const node = (await page.locator(leader).getAttribute('data-node')) ?? ''
-  await page.locator(leader).click({ button: 'right' })
+  await page.locator(leader).click()
   await page.getByRole('menuitem', { name: texts.do.crash(node) }).click()
   return node
 }
@@ -52,7 +53,7 @@ describe.skipIf(!findChromium())('the page', () => {
     await walkUntil(page, leader)
     const first = await crashLeader(page)
     await traceHash(page, before)
-    await walkUntil(page, `${leader}:not([data-node="${first}"])`)
+    await page.locator(`${leader}:not([data-node="${first}"])`).waitFor()
     await page.locator(`[data-node="${first}"][data-status="down"]`).waitFor()
 
     await type(page, 'put browser 42')
@@ -68,6 +69,7 @@ describe.skipIf(!findChromium())('the page', () => {
     await walkUntil(page, leader)
     await crashLeader(page)
     const crashed = await traceHash(page, before)
+    await open(page, 'setup')
     await page.getByRole('button', { name: 'Undo', exact: true }).click()
     expect(await traceHash(page, crashed)).toBe(before)
     await page.getByRole('button', { name: 'Redo', exact: true }).click()
@@ -81,7 +83,7 @@ describe.skipIf(!findChromium())('the page', () => {
     const { page, errors } = await playground.open('?lang=zh')
     await drawSeldom(page)
     await page.getByTestId('way-live').click()
-    await page.getByTestId('live-panel').waitFor()
+    await page.locator('[data-choice="world=live"][aria-pressed=true]').waitFor()
     await page.locator(leader).waitFor()
     const first = await crashLeader(page, zh)
     await page.locator(`[data-node="${first}"][data-status="down"]`).waitFor()

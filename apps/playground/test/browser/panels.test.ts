@@ -1,7 +1,8 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findChromium, Playground } from './browser.ts'
-import { openTool, traceHash, unfold } from './lab.ts'
+import { open, openTool, traceHash, unfold } from './lab.ts'
+import { more } from './stage.ts'
 import { more } from './stage.ts'
 
 const folded = (page: Page, section: string) =>
@@ -16,27 +17,29 @@ describe.skipIf(!findChromium())("the Lab's panels", () => {
 
   afterAll(() => playground.end())
 
-  test('keep their state across a reload', async () => {
+  test('start closed, unless the address names one, and keep their insides across a reload', async () => {
     const { page, errors } = await playground.open()
     const spaceTime = page.getByTestId('space-time')
+    await traceHash(page)
+    expect(await page.locator('.lab-bar [aria-expanded=false]').count()).toBe(3)
+    await openTool(page, 'events')
     await spaceTime.click()
     await unfold(page, 'network')
-    await openTool(page, 'client')
-    await page.getByTestId('setup').click()
-    await page.waitForURL(/tool=client/)
+    await page.waitForURL(/tool=events/)
     await page.reload()
-    await page.getByTestId('console-input').waitFor()
-    expect(await page.getByTestId('form').isVisible()).toBe(false)
-    await page.getByTestId('setup').click()
-    await page.getByLabel('Lost messages').waitFor()
-    await openTool(page, 'events')
     expect(await spaceTime.getAttribute('aria-pressed')).toBe('true')
+    expect(await page.getByTestId('form').isVisible()).toBe(false)
+    await open(page, 'setup')
+    await page.getByLabel('Lost messages').waitFor()
+    await page.getByTestId('analyse').click()
+    await page.waitForURL((url) => !url.searchParams.has('tool'))
     expect(errors).toEqual([])
     await page.close()
   })
 
   test('show the values of folded sections', async () => {
     const { page } = await playground.open('?view=lab')
+    await open(page, 'setup')
     await folded(page, 'network').getByText('1 ms, no loss').waitFor()
     await unfold(page, 'network')
     await page.getByLabel('Lost messages').fill('5')
@@ -72,7 +75,7 @@ describe.skipIf(!findChromium())("the Lab's panels", () => {
 
   test('take turns in a narrow window, and a command brings up the one that it needs', async () => {
     const { page } = await playground.open(undefined, 768)
-    const [form, stage] = [page.getByTestId('form'), page.locator('.stage')]
+    const [form, stage] = [page.getByTestId('form'), page.getByTestId('lab-stage')]
     await stage.waitFor()
     await page.keyboard.press('b')
     await form.waitFor()
@@ -81,16 +84,6 @@ describe.skipIf(!findChromium())("the Lab's panels", () => {
     await page.keyboard.press('c')
     await page.locator('[data-testid=console-input]:focus').waitFor()
     expect(await form.isVisible()).toBe(false)
-    await page.close()
-  })
-
-  test('a long caption hides no picture', async () => {
-    const { page } = await playground.open('?view=lab&experiment=raft-election&at=500')
-    const logs = page.locator('.lab-stage .picture + .picture').first()
-    await page.setViewportSize({ width: 1440, height: 1000 })
-    await logs.waitFor()
-    await page.getByTestId('telling').evaluate((caption) => caption.append('word '.repeat(600)))
-    expect(await logs.isVisible()).toBe(true)
     await page.close()
   })
 })

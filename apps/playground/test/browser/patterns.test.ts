@@ -8,7 +8,7 @@ import { wordsIn } from '../../src/session/cards.ts'
 import { en as texts } from '../../src/texts/en.ts'
 import { recorded } from '../../src/texts/recorded.ts'
 import { findChromium, Playground } from './browser.ts'
-import { command, traceHash } from './lab.ts'
+import { command, open, traceHash } from './lab.ts'
 
 const experiments = tracedAreas.flatMap((area) => area.experiments)
 
@@ -34,6 +34,7 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
 
   test('is opened by its link, walked through by keys, scrubber and clicks, and shared', async () => {
     const { page, errors } = await playground.open('?experiment=pattern-strategy&view=lab')
+    await open(page, 'setup')
     await page.getByText(words.en.experiments['pattern-strategy']?.summary ?? '').waitFor()
     await page.getByTestId('classes').getByText('Cart has Shipping').waitFor()
     await tab(page, recorded.views.calls)
@@ -54,7 +55,7 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
     expect(await frameAt(page, length)).toBe('System.out.println(cart.fee(5));')
 
     await page.getByRole('button', { name: 'Share' }).click()
-    await page.getByRole('menuitem', { name: 'Copy link to this experiment' }).waitFor()
+    await page.getByRole('button', { name: 'Copy link to this experiment' }).waitFor()
     await page.keyboard.press('Escape')
     expect(errors).toEqual([])
     await page.close()
@@ -211,7 +212,7 @@ describe.skipIf(!findChromium())('a pattern on the page', () => {
   })
 
   test('the Lab loads the internals of a lesson when the tab opens, and again after a failure', async () => {
-    const { page } = await playground.open('?experiment=lock-pause&view=lab')
+    const { page } = await playground.open('?experiment=lock-pause&view=lab&tool=pictures')
     await page.getByTestId('tab-code').waitFor()
     await page.route('**/code/*.json', (route) => route.abort())
     await page.getByTestId('tab-code').click()

@@ -2,7 +2,8 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findChromium, Playground } from './browser.ts'
 
-const bars = ':is(.header, .stepper, .player-bar, .verdict-line, .drawer-head, .timeline-head)'
+const bars =
+  ':is(.header, .stepper, .player-bar, .lab-bar, .verdict-line, .drawer-head, .timeline-head)'
 
 /** The controls of all bars that lie off the screen, outside their bar or on another of its controls, or are squeezed. */
 function misplacedIn(page: Page): Promise<readonly (string | null)[]> {
@@ -37,7 +38,8 @@ function misplacedIn(page: Page): Promise<readonly (string | null)[]> {
 const screens = [
   ['experiment=raft-figure-8&view=lab&at=1000', '[data-verdict=violated]'],
   ['experiment=pattern-strategy&view=lab', '[data-testid=classes]'],
-  ['view=lab', '[data-testid=figures]'],
+  ['view=lab&tool=figures', '[data-testid=figures]'],
+  ['view=lab&lab=shop&tool=events', '[data-testid=scrubber]'],
   ['experiment=raft-figure-8&step=99', '[data-testid=onward]'],
   ['challenge=raft-up-to-date', '.cm-content'],
   ['tab=map', '[data-area]'],

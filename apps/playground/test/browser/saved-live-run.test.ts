@@ -9,10 +9,11 @@ import { labNamed } from '../../src/areas.ts'
 import { judgeSaved } from '../../src/live/verdict/judge-saved.ts'
 import { builtPage, startServer } from '../../src/server/server.ts'
 import { en } from '../../src/texts/en.ts'
-import { live } from '../../src/texts/live.ts'
 import { savedRun } from '../../src/texts/saved-run.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
-import { start, switchTo, traceHash, type, verdict } from './lab.ts'
+import { open, openTool, switchTo, traceHash, type, verdict } from './lab.ts'
+import { act, more, participant } from './stage.ts'
+import { finalVerdict } from './offered-commands.ts'
 import { act, more, participant } from './stage.ts'
 import { serveStatic } from './static-host.ts'
 
@@ -37,6 +38,7 @@ async function visit(playground: Playground, url: string, errors: string[]): Pro
 }
 
 async function save(host: Page): Promise<string> {
+  await open(host, 'share')
   const [download] = await Promise.all([
     host.waitForEvent('download'),
     host.getByTestId('save-run').click(),
@@ -46,6 +48,8 @@ async function save(host: Page): Promise<string> {
 
 /** The parts of the design are listed, and the Code tab is offered. */
 async function showsWhatRuns(page: Page): Promise<void> {
+  await open(page, 'setup')
+  await openTool(page, 'pictures')
   await page.getByTestId('what-runs').getByText('WHERE n > 0').first().waitFor()
   await page.getByTestId('tab-code').waitFor()
 }
@@ -55,10 +59,9 @@ async function oversell(guest: Page): Promise<void> {
   const listed = (text: string) => guest.getByTestId('live-actions').getByText(text).waitFor()
   await type(guest, 'buy 1')
   await listed('buyer 1 buys →')
-  await guest.locator('[data-node=stock][data-status=up]').click()
-  await guest.getByRole('menuitem', { name: /^Kill / }).click()
-  await guest.locator('[data-node=stock][data-status=down]').click()
-  await guest.getByRole('menuitem', { name: /empty disk/ }).click()
+  await act(guest, 'stock', 'Kill')
+  await participant(guest, 'stock', 'down').waitFor()
+  await more(guest, 'stock', /empty disk/)
   await listed('empty disk')
   await type(guest, 'buy 2')
   await listed('buyer 2 buys')
@@ -83,25 +86,23 @@ async function teach(errors: string[]): Promise<string> {
     await drawSeldom(host)
     await traceHash(host)
     await switchTo(host, 'live')
+    await open(host, 'share')
     await host.getByTestId('link-act').click()
     const link = await host.getByTestId('url-act').inputValue()
     const guest = await visit(playground, link, errors)
-    await guest.getByTestId('held').waitFor()
     await guest.getByTestId('guest-name').fill(guestName)
     await guest.keyboard.press('Enter')
-    expect(await guest.getByTestId('verdict').innerText()).toBe(live.held.label)
-    await start(host)
+    await guest.locator('[data-testid=verdict-line][data-stage]').waitFor()
     await showsWhatRuns(guest)
-    await guest.getByTestId('held').waitFor({ state: 'detached' })
     await oversell(guest)
-    await host.getByTestId('conclude').click()
-    await host.locator('[data-testid=verdict-line][data-stage=final]').waitFor()
+    await finalVerdict(host)
     expect(await save(host)).toContain('"stage":"final"')
 
     proxy.cut()
     await host.getByText(en.stage.lost).waitFor()
     const text = await save(host)
     await switchTo(host, 'simulated')
+    await open(host, 'share')
     await host.getByText(savedRun.saveLast).waitFor()
     expect(await save(host)).toBe(text)
     const visitor = await guest.evaluate('localStorage.getItem("lockstep.visitor")')
@@ -124,12 +125,12 @@ describe.skipIf(!findChromium())('a saved live run', { timeout: 300_000 }, () =>
     onTestFinished(() => site.end())
     const page = await visit(site, `${site.url}?view=lab&experiment=raft-election`, errors)
     await traceHash(page)
-    const picker = page.locator('[data-testid=verdict-line] input[type=file]')
-    const open = (name: string, content: string) =>
+    const picker = page.locator('.share input[type=file]')
+    const pick = (name: string, content: string) =>
       picker.setInputFiles({ name, mimeType: 'application/jsonl', buffer: Buffer.from(content) })
-    await open('cut', text.slice(0, 5_000))
+    await pick('cut', text.slice(0, 5_000))
     await page.getByText(savedRun.damaged('cut', 1)).waitFor()
-    await open('next', text.replace('"v":2', '"v":3'))
+    await pick('next', text.replace('"v":2', '"v":3'))
     await page.getByText(savedRun.newer('next')).waitFor()
     await inDirectory(async (directory) => {
       const path = join(directory, 'huge')
@@ -139,7 +140,7 @@ describe.skipIf(!findChromium())('a saved live run', { timeout: 300_000 }, () =>
       await page.getByText('huge is too large').waitFor()
     })
 
-    await open('shop-live-run.jsonl', text)
+    await pick('shop-live-run.jsonl', text)
     await verdict(page, 'violated').waitFor()
     await showsWhatRuns(page)
     const deeds = page.getByTestId('live-actions').getByRole('button', { name: `${guestName} #1` })

@@ -65,7 +65,7 @@ describe.skipIf(!findChromium())('the page on a static host', () => {
     await traceHash(page)
     await switchTo(page, 'live')
     await page.getByText('教科书版本的 Raft 只能在模拟器中运行。').waitFor()
-    await page.getByTestId('form').waitFor()
+    await page.locator('[data-choice="world=simulated"][aria-pressed=true]').waitFor()
     await page.close()
   })
 

@@ -6,7 +6,7 @@ import { builtPage, startServer } from '../../src/server/server.ts'
 import { en } from '../../src/texts/en.ts'
 import { staleVerdict } from '../../src/texts/stale-verdict.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
-import { openTool, type } from './lab.ts'
+import { type } from './lab.ts'
 
 const secret = 'the-secret-of-this-test'
 
@@ -48,20 +48,21 @@ test.skipIf(!findChromium())(
     await drawSeldom(page)
     await sees(verdict(en.verdict.soFar))
     await type(page, 'put mine 1')
-    await sees(page.getByTestId('console-output').getByRole('button'))
+    await sees(page.getByTestId('console-output').locator('[data-outcome]'))
     await sees(page.getByTestId('console-input'))
-    for (const node of ['n1', 'n2', 'n3']) await sees(page.locator(`.mirror [data-node=${node}]`))
+    for (const node of ['n1', 'n2', 'n3'])
+      await sees(page.locator(`.lab-stage [data-participant=${node}]`))
 
-    // The events scroll the stage away, and the form takes its place.
-    await openTool(page, 'events')
     proxy.cut()
     await sees(page.getByText(en.stage.lost))
     await sees(verdict(staleVerdict.lost))
     proxy.heal()
     await sees(verdict(en.verdict.soFar))
+    // The form takes the place of the stage.
     await page.getByTestId('setup').click()
     void host.ask({ type: 'end-live' })
     await sees(page.getByTestId('live-ended'))
+    await page.getByTestId('setup').click()
     await sees(verdict(staleVerdict.ended))
   },
 )

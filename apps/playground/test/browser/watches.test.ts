@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findChromium, Playground } from './browser.ts'
-import { traceHash, unfold } from './lab.ts'
+import { openTool, traceHash, unfold } from './lab.ts'
 
 describe.skipIf(!findChromium())('a watch on the page', () => {
   let playground: Playground
@@ -44,6 +44,7 @@ describe.skipIf(!findChromium())('a watch on the page', () => {
     await input.press('Enter')
     await page.getByTestId('watch-problem').filter({ hasText: 'column 16' }).waitFor()
 
+    await openTool(page, 'events')
     // The address takes the moment at which the player stopped, so the watch is still true.
     const at = String(
       Number(await page.getByTestId('scrubber').getAttribute('aria-valuenow')) / 1000,

@@ -26,6 +26,8 @@ export async function openAddress(app: App, address: Address): Promise<void> {
     model.live.leave()
     return
   }
+  // Watches stand in the form.
+  if (address.watches !== undefined && view.isWide()) view.setSetupOpen(true)
   const problem = model.watches.addLinked(address.watches)
   if (problem !== undefined) model.notices.show(problem, 'error')
   if (address.live !== undefined) return model.live.attach(address.live, address.key)

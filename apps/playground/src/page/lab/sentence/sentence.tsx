@@ -54,7 +54,7 @@ export function Sentence(): JSX.Element {
       <p class="sentence" data-testid="sentence" data-is={kind()} data-leader={leader()}>
         {text()}
       </p>
-      <span class="visually-hidden" role="status">
+      <span class="sr-only" role="status">
         {announced()}
       </span>
     </>
