@@ -66,18 +66,24 @@ export const views: readonly PageView[] = [
     shows: judged,
     steps: toFirstMark,
   },
+  ...['raft', 'lock', 'shop'].map((lab) => ({
+    name: `play-${lab}`,
+    query: `view=lab&lab=${lab}`,
+    shows: judged,
+  })),
   {
     name: 'experiment',
-    query: 'view=lab',
+    query: 'view=lab&tool=time',
     shows: judged,
     steps: async (page) => {
+      await page.getByTestId('setup').click()
       await page.getByTestId('add-fault').dispatchEvent('click')
       await page.locator('.fault-mark').waitFor({ state: 'attached' })
     },
   },
   {
     name: 'space-time',
-    query: 'experiment=raft-figure-8&view=lab',
+    query: 'experiment=raft-figure-8&view=lab&tool=events',
     shows: judged,
     steps: async (page) => {
       await page.getByTestId('space-time').click()

@@ -4,7 +4,8 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'v
 import { builtPage, startServer } from '../../../src/server/server.ts'
 import { en } from '../../../src/texts/en.ts'
 import { drawSeldom, findChromium, Playground } from '../browser.ts'
-import { choose, goLive, switchTo, traceHash, type, unfold } from '../lab.ts'
+import { choose, goLive, open, openTool, switchTo, traceHash, type, unfold } from '../lab.ts'
+import { act } from '../stage.ts'
 
 const secret = 'the-secret-of-this-test'
 
@@ -31,6 +32,7 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
   }
 
   async function linkTo(owner: Page, right: 'watch' | 'act'): Promise<string> {
+    await open(owner, 'share')
     await owner.getByTestId(`link-${right}`).click()
     return owner.getByTestId(`url-${right}`).inputValue()
   }
@@ -38,7 +40,9 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
   /** Resolves with the outcome of a page's first operation. Without one, the error has what the console says. */
   async function operate(page: Page, line: string): Promise<string | null> {
     await type(page, line)
-    const ended = page.getByTestId('console-output').locator('li:not([data-outcome=invoke])')
+    const ended = page
+      .getByTestId('console-output')
+      .locator('[data-outcome]:not([data-outcome=invoke])')
     return ended.getAttribute('data-outcome').catch(async (cause) => {
       const said = await page.getByRole('region', { name: en.console.title }).innerText()
       throw new Error(`'${line}' got no outcome. The console says: ${said}`, { cause })
@@ -52,6 +56,7 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
     // The manual's advice for a class: the load's buyers would compete with the students.
     await unfold(owner, 'load')
     await owner.getByRole('combobox', { name: 'Kind of load' }).selectOption({ label: 'None' })
+    await openTool(owner, 'time')
     await owner.locator('.drawer').getByText('No client asks anything in this run.').waitFor()
     await goLive(owner)
     await owner.waitForURL(/live=/)
@@ -60,6 +65,7 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
     await drawSeldom(owner)
     const guest = await visit(await linkTo(owner, 'act'), errors)
     const viewer = await visit(await linkTo(owner, 'watch'), errors)
+    await open(viewer, 'setup')
     await viewer.getByTestId('viewers').getByText('3 viewers').waitFor()
 
     await guest.getByTestId('guest-name').fill('<b>张三')
@@ -78,10 +84,14 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
     await deeds.filter({ hasText: 'buyer 1 buys' }).waitFor()
     await deeds.filter({ hasText: 'is killed' }).waitFor()
     await viewer.locator(`[data-participant=${victim}][data-status=down]`).waitFor()
-    await type(viewer, 'buy 2')
+    expect(await viewer.getByTestId('console-input').count()).toBe(0)
+    await act(viewer, victim, 'Restart')
     await viewer.getByText('This link is only for watching.').waitFor()
+    await guest.getByTestId('verdict').click()
+    await guest.getByTestId('stage').waitFor()
     expect(await guest.getByTestId('conclude').count()).toBe(0)
 
+    await owner.getByTestId('verdict').click()
     await owner.getByTestId('conclude').click()
     const verdicts = await Promise.all(
       [owner, guest, viewer].map(async (page) => {
@@ -90,6 +100,7 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
       }),
     )
     expect(verdicts).toEqual([0, 1, 2].map(() => ['holds', verdicts[0]?.[1]]))
+    await open(owner, 'setup')
     await owner.getByTestId('end-live').dblclick()
     await owner.getByTestId('end-live').click()
     await viewer.getByText('The host has ended the live run.').waitFor()
@@ -114,6 +125,7 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
     await guest.getByText(en.stage.lost).waitFor()
     proxy.heal()
     await guest.getByText(en.stage.lost).waitFor({ state: 'detached' })
+    await open(guest, 'setup')
     await guest.getByTestId('viewers').getByText('2 viewers').waitFor()
     expect(await operate(guest, 'put back 1')).toBe('ok')
 
@@ -125,6 +137,7 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
     await owner.goto(playground.url)
     await owner.getByTestId('live-runs').getByRole('link').click()
     await owner.getByTestId('live-actions').getByText('put back = 1').waitFor()
+    await open(owner, 'setup')
     await owner.getByTestId('end-live').click()
     await owner.getByTestId('live-ended').waitFor()
     await owner.reload()

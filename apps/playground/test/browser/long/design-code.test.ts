@@ -17,7 +17,7 @@ describe.skipIf(!findChromium())('the Code tab of the shop', () => {
     { width: 1440, height: 900, lang: 'zh' },
     { width: 1366, height: 768, lang: 'en' },
   ])('has all of each buy in view at $width × $height', async ({ lang, ...size }) => {
-    const { page, errors } = await playground.open(`?view=lab&lab=shop&lang=${lang}`)
+    const { page, errors } = await playground.open(`?view=lab&lab=shop&tool=pictures&lang=${lang}`)
     onTestFinished(() => page.close())
     await page.setViewportSize(size)
     await page.getByTestId('tab-code').click()

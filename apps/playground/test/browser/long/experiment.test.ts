@@ -1,10 +1,11 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import type { Tool } from '../../../src/page/app/address.ts'
 import { findChromium, Playground } from '../browser.ts'
 import { openTool, unfold } from '../lab.ts'
 
-const actionsMax = 13
+const actionsMax = 14
 
 /** A user who begins on the first page, and whose actions are counted. */
 class User {
@@ -17,6 +18,10 @@ class User {
 
   press(name: string | RegExp, role: 'button' | 'link' | 'radio' = 'button') {
     return this.#act(() => this.page.getByRole(role, { name, exact: true }).first().click())
+  }
+
+  open(tool: Tool) {
+    return this.#act(() => openTool(this.page, tool))
   }
 
   unfold(section: string) {
@@ -63,7 +68,9 @@ class User {
   /** The verdict with its caveats, once the figures are those of the last edit. */
   async verdict(): Promise<string> {
     await this.page.locator('[data-testid=figures][aria-busy=false]').waitFor()
-    return this.page.getByTestId('verdict-line').innerText()
+    await this.page.getByTestId('verdict').click()
+    const parts = await this.page.locator('.verdict-line, .verdict-panel').allInnerTexts()
+    return parts.join('\n')
   }
 
   async #act(action: () => Promise<unknown>): Promise<void> {
@@ -90,6 +97,7 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
     const { page, errors } = await playground.open('?lang=en')
     const user = new User(page)
     await user.press('Lab', 'link')
+    await user.press('Set up')
     await question(user, page)
     expect(user.actions).toBeLessThanOrEqual(actionsMax)
     expect(errors).toEqual([])
@@ -117,7 +125,7 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
 
   test('how do latency and messages change from three to seven nodes?', () =>
     ask(async (user, page) => {
-      await user.press('Vary')
+      await user.open('vary')
       await user.type('Seeds', '1')
       const [three = 0, five = 0, seven = 0] = await user.varied('Messages per answer')
       expect([three < five, five < seven]).toEqual([true, true])
@@ -138,21 +146,21 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
 
   test('which is down longer after its leader crashes, Raft or ZAB?', () =>
     ask(async (user, page) => {
-      await user.press("Lockstep's library")
+      await user.choose('Behaves like', "like Lockstep's library")
       await user.press('Add a fault')
       await user.choose('Kind of fault', 'Lose the machine')
       await page
         .getByTestId('answer')
         .getByText(/after the leader lost power/)
         .waitFor()
-      await user.press('Compare')
+      await user.open('compare')
       await user.press('The same with ZAB')
       await user.changed('Raft', 'ZAB')
       expect(await page.getByTestId('own-settings').allInnerTexts()).toEqual([
         expect.stringMatching(/^Only in Raft\s+Election timeout 300 ms/),
         expect.stringMatching(/^Only in ZAB.*Sync limit 300 ms.*a get goes through the broadcast/s),
       ])
-      await user.press('Figures')
+      await user.open('figures')
       await expect.poll(() => user.figure('leaders'), patiently).toEqual([[1], [1]])
       const outages = await user.figure('outage')
       expect(outages.flat().every((ms) => ms > 300)).toBe(true)
@@ -167,10 +175,10 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
     ask(async (user, page) => {
       await user.press('Add a fault')
       await page.locator('.failover').waitFor()
-      await user.press('Compare')
+      await user.open('compare')
       await user.press('The same with ZooKeeper')
       await user.changed('Raft (etcd)', 'ZooKeeper')
-      await user.press('Figures')
+      await user.open('figures')
       await expect.poll(() => user.figure('leaders'), patiently).toEqual([[1], [1]])
       const ends = await page
         .locator('[data-part=retryMs] span')
@@ -181,8 +189,8 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
   test('does Redlock with five masters survive two restarts?', () =>
     ask(async (user, page) => {
       await user.choose('System', 'Locks')
-      await page.getByRole('button', { name: 'Redisson' }).waitFor()
-      await page.locator('[data-choice="like=lockstep"]').click()
+      await page.getByRole('option', { name: 'like Redisson' }).waitFor({ state: 'attached' })
+      await page.locator('[data-choice=like] select').selectOption('lockstep')
       await page.getByRole('radiogroup', { name: /^Redis masters/ }).waitFor()
       await user.press('5', 'radio')
       await page.locator('[data-participant=r5]').waitFor()
@@ -222,10 +230,10 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
 
   test('from which election timeout is a cluster stable, with 5 % loss?', () =>
     ask(async (user, page) => {
-      await user.press("Lockstep's library")
+      await user.choose('Behaves like', "like Lockstep's library")
       await user.unfold('network')
       await user.type('Lost messages', '5')
-      await user.press('Vary')
+      await user.open('vary')
       await user.choose('Setting', 'Election timeout')
       await user.choose('Figure', 'Changes of leader')
       await user.type('Values', '60, 300')
@@ -238,15 +246,15 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
   test('how does TCC compare with XA on one hot row?', () =>
     ask(async (user, page) => {
       await user.choose('System', 'Transactions')
-      await page.getByRole('button', { name: /Seata/ }).first().waitFor()
+      await page.getByRole('option', { name: /^like Seata/ }).waitFor({ state: 'attached' })
       await user.choose('Mode', 'XA (xa)')
       await user.unfold('load')
       await user.type('Accounts (1 is a hot row)', '1')
-      await user.press('Compare')
+      await user.open('compare')
       await user.press('Compare with a copy')
       await user.choose('Mode', 'TCC (tcc)')
       await user.changed('Mode: XA', 'Mode: TCC')
-      await user.press('Figures')
+      await user.open('figures')
       // Both wait for the row, and TCC does not keep it locked until the commit.
       await expect.poll(async () => (await user.figure('throughput')).length, patiently).toBe(2)
       const [[locking = 0] = [], [tcc = 0] = []] = await user.figure('throughput')
@@ -256,14 +264,14 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
 
   test("does the Raft paper's Figure 16 come out in its shape?", () =>
     ask(async (user, page) => {
-      await user.press('the paper')
+      await user.choose('Behaves like', 'like the paper')
       await page.getByTestId('basis').getByText('A model of the paper').waitFor()
       await user.press('5', 'radio')
       await user.press('Add a fault')
       await page.getByTestId('fault').getByText('still lasts').waitFor()
       await user.unfold('load')
       await user.choose('Kind of load', 'None')
-      await user.press('Vary')
+      await user.open('vary')
       await user.choose('Setting', 'Upper limit of the election timeout')
       await user.choose('Figure', 'Time without a leader, ms')
       await user.choose('Chart', 'Distribution')
@@ -299,13 +307,14 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
 
   test('a chart is read by keyboard, and a long variation can be cancelled', () =>
     ask(async (user, page) => {
+      await user.open('time')
       await page.getByRole('slider', { name: /^Over time/ }).press('ArrowRight')
       expect(await page.getByTestId('readout').innerText()).toMatch(
         /^2 s: \d+ answers per second, p50 /,
       )
       await page.keyboard.press('Enter')
       await expect.poll(() => page.getByTestId('clock').innerText(), patiently).toBe('2,000 ms')
-      await user.press('Vary')
+      await user.open('vary')
       await user.type('Seeds', '50')
       await user.press('Cancel')
       await page
@@ -318,14 +327,14 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
     ask(async (user, page) => {
       await user.unfold('load')
       await user.type('Duration', '3000')
-      await user.press('Compare')
+      await user.open('compare')
       await user.press('Compare with a copy')
       const differences = page.getByTestId('differences')
       await differences.waitFor()
       await user.unfold('network')
       await user.type('Delay, one way', '20')
       await user.changed('Delay, one way: 1 ms', 'Delay, one way: 20 ms')
-      await user.press('Vary')
+      await user.open('vary')
       await user.type('Seeds', '1')
       await user.varied('Answers per second')
       await user.press('A, 5')

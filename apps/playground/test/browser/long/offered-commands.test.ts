@@ -3,7 +3,7 @@ import { openingScenario } from '@lockstep/sim/internal'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { labs } from '../../../src/areas.ts'
 import { drawSeldom, findChromium, Playground } from '../browser.ts'
-import { goLive } from '../lab.ts'
+import { goLive, open } from '../lab.ts'
 import {
   clickEachExample,
   finalVerdict,
@@ -39,6 +39,7 @@ describe.skipIf(!findChromium())('a live run', { timeout: 300_000 }, () => {
       page.setDefaultTimeout(90_000)
       await drawSeldom(page)
       await goLive(page)
+      await open(page, 'setup')
       if (lab.form?.presets !== undefined || lab.form?.designs !== undefined)
         await page.getByTestId('what-runs').waitFor()
       await clickEachExample(page)

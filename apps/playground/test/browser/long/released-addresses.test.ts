@@ -23,7 +23,7 @@ const system = (lab: string) => `.system option[value=${lab}]:checked`
 
 /** An address of each view, its moment, and what shows that the run is the same. */
 const addresses: readonly (readonly [string, string, string | RegExp, readonly string[]])[] = [
-  ['the workbench alone', 'view=workbench', /\d/, [election, tool('events')]],
+  ['the workbench alone', 'view=workbench', /\d/, [election]],
   [
     'a lesson in the workbench',
     `experiment=raft-election&view=workbench&at=154.2&watches=${watches}`,
@@ -38,13 +38,8 @@ const addresses: readonly (readonly [string, string, string | RegExp, readonly s
     /\d/,
     ['[data-testid=code]:has-text("Cart")'],
   ],
-  ['the first new experiment', 'view=experiment', '6,000 ms', [system('raft'), tool('time')]],
-  [
-    "a lab's new experiment",
-    'view=experiment&lab=lock',
-    '6,000 ms',
-    [system('lock'), tool('time')],
-  ],
+  ['the first new experiment', 'view=experiment', /\d/, [system('raft')]],
+  ["a lab's new experiment", 'view=experiment&lab=lock', /\d/, [system('lock')]],
   [
     'a lesson as an experiment',
     'lab=raft&experiment=raft-election&view=experiment&at=500',

@@ -30,7 +30,8 @@ function Track(props: { run: Run }): JSX.Element {
   const bands = createMemo(() => faultBands(props.run, player.present()))
   const position = (): string => {
     const { at } = player.shown()
-    return range().to < 5e6 ? texts.duration(at) : words.seconds((at / 1e6).toFixed(1))
+    const isExact = range().to < 5e6 || !player.playing()
+    return isExact ? texts.duration(at) : words.seconds((at / 1e6).toFixed(1))
   }
   const path = (): string =>
     bars()
