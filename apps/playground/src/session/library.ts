@@ -81,7 +81,7 @@ export function cardOf({ name, title, flaws, roles, views, live, form }: Lab): L
     title,
     system: form?.name ?? title,
     ...(form?.note !== undefined && { note: form.note }),
-    ...(form?.opening?.atMs !== undefined && { openingMs: form.opening.atMs }),
+    ...(form?.opening && { openingMs: form.opening.atMs }),
     flaws,
     roles,
     legend,

@@ -99,7 +99,7 @@ export const form: Form<LockLabConfig, LockOp, LockValue> = {
   note: 'Each client asks one application, and does not fail over.',
   blank: { load, work: { script: [], timeoutMs: 3_000 } },
   // With a second lock, the picture would show two holders at once, although nothing is wrong.
-  opening: { scenario: { load: { ...load, mix: { firstShare: 1 } } } },
+  opening: { scenario: { load: { ...load, mix: { firstShare: 1 } } }, atMs: 6_000 },
   presets,
   settings: [
     { name: 'nodes', label: 'Applications', isServers: true, values: [1, 2, 4] },

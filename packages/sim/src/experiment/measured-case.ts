@@ -47,7 +47,9 @@ export function caseNameOf(lab: Lab, scenario: ResolvedScenario): string {
   const changes = [...new Set([...own.keys(), ...usual.keys()])]
     // A switch that is left out is off.
     .filter((key) => (own.get(key) ?? 'false') !== (usual.get(key) ?? 'false'))
-    .filter((key) => !openingMix.some(([name, n]) => key === `load.${name}` && own.get(key) === `${n}`))
+    .filter(
+      (key) => !openingMix.some(([name, n]) => key === `load.${name}` && own.get(key) === `${n}`),
+    )
     .sort()
     .map((key) => `${key}=${own.get(key) ?? ''}`)
   const faults = scenario.faults.toSorted(

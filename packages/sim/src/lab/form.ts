@@ -193,7 +193,7 @@ export interface Form<Config = object, Op = unknown, Value = unknown> {
   /** How the page's first experiment differs from the new one, beside its design, and the moment that it shows first. */
   readonly opening?: {
     readonly scenario: Partial<Scenario<Config, Op>>
-    readonly atMs?: Milliseconds
+    readonly atMs: Milliseconds
   }
   /** One of them should have no faults, because the table of designs takes its latencies from that one. */
   readonly failures?: readonly Failure<Config, Op>[]

@@ -12,7 +12,7 @@ import type { Card } from './cards.ts'
 import { rowsHeldBy } from './rows.ts'
 
 /** A server's condition. A fault hides those after it. */
-export type Condition = 'down' | 'paused' | 'cutOff' | 'up'
+type Condition = 'down' | 'paused' | 'cutOff' | 'up'
 
 export interface Member extends ParticipantInfo {
   readonly condition: Condition
