@@ -31,7 +31,9 @@ describe.skipIf(!findChromium())('the architecture of a composed lab', () => {
     await page.evaluate(
       await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'),
     )
-    expect((await page.evaluate<AxeResults>("axe.run('.pictures, .lab-picture')")).violations).toEqual([])
+    expect(
+      (await page.evaluate<AxeResults>("axe.run('.pictures, .lab-picture')")).violations,
+    ).toEqual([])
 
     // Until a Tab, Enter is a shortcut of the page.
     await page.keyboard.press('Tab')

@@ -38,9 +38,7 @@ describe('the pace', () => {
   })
 
   test('shows an election, and its end comes within four seconds', async () => {
-    const run = await runOf('raft', 9_000, [
-      { do: 'crash', node: 'n2', at: 5_000, lasts: true },
-    ])
+    const run = await runOf('raft', 9_000, [{ do: 'crash', node: 'n2', at: 5_000, lasts: true }])
     const elected = run.marks
       .filter((row) => run.trace.name[row] === 'became leader')
       .map((row) => run.timeOf(row))

@@ -9,11 +9,12 @@ const clientsMax = 8
 /** These come and go during a run, which would move the Lab's picture. */
 const visitors: readonly NodeId[] = [personId, finalReaderId, operatorId]
 
-/** The clients that the ring draws: never those of a load, and in the Lab only those of a script that act. */
+/** The clients that the ring draws: never those of a load, and in the Lab only the acting ones of a simulated script. */
 export function drawnClients(run: Run, row: number, isLab: boolean): readonly NodeId[] {
   const isActor = (id: NodeId): boolean =>
     !visitors.includes(id) && (run.active.has(id) || run.states.statuses.all.has(id))
   const clients = clientsAt(run, row).filter((id) => !isLab || isActor(id))
-  const isLoad = clients.length > clientsMax || (isLab && run.header.scenario.load !== undefined)
-  return isLoad ? [] : clients
+  // The clients of a live run become known only when they act.
+  const isLoad = run.header.world === 'live' || run.header.scenario.load !== undefined
+  return clients.length > clientsMax || (isLab && isLoad) ? [] : clients
 }

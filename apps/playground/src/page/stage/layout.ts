@@ -135,13 +135,15 @@ export function ring(count: number, area: Rect, size: NodeSize, ratio: number): 
   }))
 }
 
-/** Whether nodes stay in an area, and leave room for the messages between them. */
+/** Whether nodes stay in an area, and leave room for the messages between them. In one row they would hide those. */
 export function fits(centres: readonly Point[], area: Size, size: NodeSize): boolean {
   const bounds = centres.map((centre) => boundsOf(centre, size))
   const isApart = (from: Point, to: Point): boolean =>
-    lengthOf({ from, to }) >= 2.9 * size.radius + 2 * rimPx &&
+    lengthOf({ from, to }) >= Math.max(3.3 * size.radius, 2 * size.radius + 3 * rimPx) &&
     (size.cells === 0 || !overlap(boundsOf(from, size), boundsOf(to, size)))
+  const levels = centres.map(({ y }) => y)
   return (
+    (centres.length < 3 || Math.max(...levels) - Math.min(...levels) >= 2 * size.radius) &&
     bounds.every(({ width, height }) => width < area.width && height < area.height) &&
     centres.every((one, i) => centres.slice(i + 1).every((other) => isApart(one, other)))
   )

@@ -16,7 +16,7 @@ export interface RingParticipant extends NodeAppearance {
 }
 
 /** The least radii for a node's second and third lines. */
-const radiusMinPx = { role: 22, note: 35 } as const
+const radiusMinPx = { role: 22, note: 26 } as const
 /** Smaller clock offsets get no mark. */
 const clockOffsetUsMin = 1000
 const sheetsMax = 5

@@ -34,3 +34,12 @@ test.for([
     expect(layout.cells).toBeGreaterThanOrEqual(cells)
   },
 )
+
+test('a low stage has smaller nodes, and does not put them in a row', () => {
+  const { nodes, radius } = layOut(
+    { width: 1045, height: 190 },
+    { nodes: ids('n', 5), clients: [] },
+    true,
+  )
+  expect((nodes.get('n3')?.y ?? 0) - (nodes.get('n1')?.y ?? 0)).toBeGreaterThanOrEqual(2 * radius)
+})
