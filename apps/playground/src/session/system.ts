@@ -64,7 +64,7 @@ export type ServerPlaces = readonly (readonly [id: NodeId, place: ServerPlace])[
 
 /** The part of the message `opened` that only a lab which places its servers has. */
 export function placesOf(lab: Lab, scenario: ResolvedScenario): { places?: ServerPlaces } {
-  const { place } = lab.views
+  const place = lab.views.place?.bind(lab.views)
   if (place === undefined) return {}
   const servers = lab.processes(scenario).filter(({ is }) => is !== 'client')
   return { places: servers.map(({ id }) => [id, place(id, scenario)]) }

@@ -125,6 +125,17 @@ describe('the picture of locks', () => {
     ])
   })
 
+  test('of a run that was saved without places has the applications before the stores', async () => {
+    const { run } = await pictureOf(shortExperiment(lab))
+    const { places: _, ...header } = run.header
+    const saved = Object.create(run, { header: { value: header } }) as Run
+    const tiers = tiersOfCards(saved, run.everyNode)
+    expect(tiers.map((tier) => tier.flatMap(({ members }) => members).join(' '))).toEqual([
+      'n1 n2 n3',
+      'redis replica sentinel sentinel2 sentinel3 db',
+    ])
+  })
+
   test('names the one lock of a new experiment', async () => {
     const { contentsAt } = await pictureOf(shortExperiment(lab))
     const held = Array.from({ length: 200 }, (_, i) => contentsAt(2_000 + 10 * i))
@@ -160,11 +171,9 @@ describe('the picture of locks', () => {
     fc.assert(
       fc.property(fc.nat(run.length - 1), (row) => {
         const sent = run.flights.all.filter((one) => one.row <= row)
-        const pairs = new Set(
-          sent.map(({ from, to }) => [cards.get(from), cards.get(to)].sort().join()),
-        )
+        const pairs = new Set(sent.map(({ from, to }) => `${cards.get(from)},${cards.get(to)}`))
         for (const { from, to } of usedLinks(run, row, recentFlights(run, row), cards))
-          expect(pairs).toContain(`${from},${to}`)
+          expect(pairs.has(`${from},${to}`) || pairs.has(`${to},${from}`)).toBe(true)
         const messages = drawnMessages(run, { row, at: run.timeOf(row) }, cards)
         expect(messages.length).toBeLessThanOrEqual(3)
         expect(messages.every(({ flight, progress }) => flight.row <= row && progress >= 0)).toBe(

@@ -87,7 +87,7 @@ describe('the picture of a composed lab', () => {
     const { run, moment } = input
     const numbers = new Map(cards().flatMap(({ members }, i) => members.map((id) => [id, i])))
     const links = usedLinks(run, moment.row, recentFlights(run, moment.row), numbers)
-    const cut = links.filter(({ isCut }) => isCut).map(({ to }) => cards()[to]?.members[0])
+    const cut = links.filter(({ isCut }) => isCut).map(({ to }) => String(cards()[to]?.members[0]))
     // Only one of the services talks to z1.
     expect(cut.toSorted()).toEqual(['counter', 'counter', 'z1'])
     expect(cardAt(1890, 'z1')).toMatchObject({

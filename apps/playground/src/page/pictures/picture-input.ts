@@ -4,6 +4,7 @@ import {
   type GroupOutline,
   personId,
   type PictureKind,
+  pictureKinds,
   type Staging,
 } from '@lockstep/sim'
 import type { Moment } from '../playback/player.ts'
@@ -93,7 +94,7 @@ export function kindsOf(run: Run): ReadonlySet<PictureKind> {
 }
 
 /** Whether a run has a database or the like, and thus tiers. */
-export function hasStores({ header, summaries }: Run): boolean {
+function hasStores({ header, summaries }: Run): boolean {
   // A live run has its places before any of its processes has reported.
   if (header.places !== undefined) return true
   return [...summaries.all.values()].some(({ values: [first] }) => first?.shape === 'drum')
@@ -111,6 +112,21 @@ export function labPictures(run: Run, kinds: ReadonlySet<PictureKind>): readonly
   return hasStores(run) && run.header.scenario.sites === undefined
     ? ['system']
     : defaultPictures(kinds)
+}
+
+/** All the pictures that a run can show. */
+export function offeredPictures(run: Run, kinds: ReadonlySet<PictureKind>): readonly PictureKind[] {
+  return pictureKinds.filter((kind) => kinds.has(kind) || (kind === 'system' && hasStores(run)))
+}
+
+/** Those that the Lab's stage does not show. A composed lab's begin with `system`, which there means its rules and requests. */
+export function besideStagePictures(
+  run: Run,
+  kinds: ReadonlySet<PictureKind>,
+): readonly PictureKind[] {
+  const [onStage] = labPictures(run, kinds)
+  const others = offeredPictures(run, kinds).filter((kind) => kind !== onStage)
+  return run.header.system === undefined ? others : [...new Set(['system' as const, ...others])]
 }
 
 /** The value of `data-subject` for a participant's element. */

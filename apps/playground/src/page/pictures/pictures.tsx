@@ -1,4 +1,4 @@
-import { type GroupOutline, type PictureKind, pictureKinds, type Staging } from '@lockstep/sim'
+import { type GroupOutline, type PictureKind, type Staging } from '@lockstep/sim'
 import {
   type Component,
   createEffect,
@@ -23,9 +23,9 @@ import { systemParts } from './downloads.ts'
 import { picturesOf, withinGroup } from './groups.ts'
 import { keepInSight } from './keep-in-sight.ts'
 import {
-  hasStores,
+  besideStagePictures,
   kindsOf,
-  labPictures,
+  offeredPictures,
   type PictureSetup,
   setupOf,
   defaultPictures,
@@ -121,24 +121,15 @@ function RunPictures(props: {
     const own = card?.kind === 'simulated' ? card.staging.pictures : undefined
     return pictures ?? own ?? defaultPictures(kinds())
   }
-  const isOffered = (kind: PictureKind): boolean =>
-    kinds().has(kind) || (kind === 'system' && hasStores(props.setup.run))
-  /** Beside the stage, a composed lab's `system` is its rules and one of its requests. */
   const hasRules = (): boolean => props.besideStage && props.setup.run.header.system !== undefined
-  const others = (): readonly PictureKind[] => {
-    const [onStage] = labPictures(props.setup.run, kinds())
-    const rest = pictureKinds.filter((kind) => kind !== onStage && isOffered(kind))
-    return hasRules() ? [...new Set(['system' as const, ...rest])] : rest
-  }
+  const others = (): readonly PictureKind[] => besideStagePictures(props.setup.run, kinds())
   const main = (): readonly PictureKind[] =>
     props.besideStage ? others().slice(0, 1) : staged(props.staging)
   /** A lesson offers the pictures that its steps use, and the Lab all that the run has. */
   const tabs = createMemo((): readonly PictureKind[] => {
     if (props.besideStage) return others()
-    const offered = isLesson()
-      ? [...guide.steps().flatMap(staged), ...main()]
-      : [...main().slice(0, 1), ...pictureKinds.filter(isOffered)]
-    return [...new Set(offered)]
+    if (isLesson()) return [...new Set([...guide.steps().flatMap(staged), ...main()])]
+    return [...new Set([...main().slice(0, 1), ...offeredPictures(props.setup.run, kinds())])]
   })
   const hasCode = (): boolean => !isLesson() && (props.code ?? props.staging.code) !== undefined
   const chosen = (): PictureKind | 'code' | undefined =>
@@ -167,14 +158,7 @@ function RunPictures(props: {
       </div>
       <Switch fallback={<Stack kinds={shown()} setup={props.setup} open={props.open} />}>
         <Match when={chosen() === 'system' && hasRules()}>
-          <systemParts.Show>
-            {({ SystemCards }) => (
-              <SystemCards
-                input={{ ...props.setup, moment: model.player.shown() }}
-                open={props.open}
-              />
-            )}
-          </systemParts.Show>
+          <Rules setup={props.setup} open={props.open} />
         </Match>
         <Match when={chosen() === 'code' && props.code !== undefined}>
           <Dynamic component={props.code} />
@@ -190,6 +174,17 @@ function RunPictures(props: {
         </Match>
       </Switch>
     </>
+  )
+}
+
+function Rules(props: { setup: PictureSetup; open: (group: string) => void }): JSX.Element {
+  const { player } = useApp().model
+  return (
+    <systemParts.Show>
+      {({ SystemCards }) => (
+        <SystemCards input={{ ...props.setup, moment: player.shown() }} open={props.open} />
+      )}
+    </systemParts.Show>
   )
 }
 
