@@ -93,6 +93,15 @@ export class Clients<Config, Op, Value> {
     return this.#all.flatMap(({ done, port }) => (done ? [] : [port.id]))
   }
 
+  /** The clients whose next planned operation is not due yet, and that have no open one. */
+  get notDue(): readonly NodeId[] {
+    return this.#all.flatMap(({ operations, recorder, loop, port }) => {
+      const [atMs = 0] = operations[recorder.begun] ?? []
+      const isWaiting = loop === undefined && recorder.open === 0
+      return isWaiting && microseconds(atMs) > this.#world.now ? [port.id] : []
+    })
+  }
+
   /** A client that awaits something outside the simulation. */
   get escaped(): NodeId | undefined {
     const running = this.#all.filter(({ done, startsAt }) => !done && startsAt === undefined)

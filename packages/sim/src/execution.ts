@@ -289,6 +289,8 @@ export class Execution<Config, Op, Value> {
       limit: this.#limit,
       impossible: this.#schedule?.impossible,
       unfinished: this.#clients.unfinished,
+      notDue: this.#clients.notDue,
+      end: world.now,
     })
     return {
       scenario: this.scenario,

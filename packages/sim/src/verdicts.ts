@@ -1,4 +1,5 @@
 import { type History, type NodeId, type Verdict, worded, type WordedFact } from '@lockstep/process'
+import { microseconds } from './clock.ts'
 import type { Judge, Lab } from './lab/lab.ts'
 import { belongsTo, finalReaderId, personId } from './lab/participant.ts'
 import { Speaker } from './lab/speaker.ts'
@@ -23,6 +24,10 @@ export interface Evidence {
   readonly impossible?: number | undefined
   /** Clients whose operations did not end in time. */
   readonly unfinished: readonly NodeId[]
+  /** Clients that were waiting for the time of their next operation. */
+  readonly notDue?: readonly NodeId[]
+  /** When the run ended, in microseconds. */
+  readonly end?: number
   /** Whether drawn faults left the cluster without a quorum, so that no progress is promised. */
   readonly hasLostQuorum?: boolean
   /** Whether a lasting fault kept the final reads from beginning. */
@@ -143,12 +148,34 @@ function cutShortVerdict({ escaped, limit, impossible }: Evidence): Verdict | un
 function progressVerdict(history: History, evidence: Evidence): Verdict {
   if (evidence.hasLostQuorum === true)
     return { is: 'holds', ...english.stated({ say: 'no-quorum-safety-only' }) }
+  if (hasEndedAtWork(history, evidence)) {
+    const text = 'The run ended before its work did, so progress is undecided'
+    return { is: 'unknown', by: 'liveness', ...english.stated(worded('sim.work-left', text)) }
+  }
   const verdict = livenessVerdict(history, evidence)
   const { lackedMs: ms } = evidence
   if (ms === undefined || verdict.is !== 'violated' || !hasFailedReads(history)) return verdict
   const text =
     'The run ended before the {ms} ms that these settings may need to recover, so progress is undecided'
   return { is: 'unknown', by: 'liveness', ...english.stated(worded('sim.too-early', text, { ms })) }
+}
+
+/**
+ * Whether the unfinished clients only lacked time. Each of them waits for a later operation's time. Or, within the last
+ * timeout, it had a success and lost no operation, and it has not waited for longer. The final reads have all the time that they need.
+ */
+function hasEndedAtWork(history: History, evidence: Evidence): boolean {
+  const { unfinished, notDue = [], scenario, end } = evidence
+  if (end === undefined || unfinished.length === 0) return false
+  if (unfinished.includes(finalReaderId) || hasFailedReads(history)) return false
+  const since = end - microseconds(scenario.work.timeoutMs)
+  const latest = [...new Map(history.map((event) => [event.id, event])).values()]
+  return unfinished.every((id) => {
+    if (notDue.includes(id)) return true
+    const own = latest.filter(({ client }) => belongsTo(client, id))
+    const isStuck = own.some(({ type, at }) => (at > since ? type === 'info' : type === 'invoke'))
+    return !isStuck && own.some(({ type, at }) => type === 'ok' && at > since)
+  })
 }
 
 /** After the heal every client must finish, every final read must succeed, and every replica must catch up. */

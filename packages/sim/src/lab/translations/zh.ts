@@ -18,6 +18,7 @@ export const commonTranslationsZh: Sentences = {
   'choice.like.lockstep': 'Lockstep 的库',
   'setting.pooled': '请求排队等待空闲客户端',
   'scenario.below': '小于 {limit} 的值（{why}）',
+  'sim.work-left': '运行结束时，客户端的操作还没有全部执行完，因此无法判定活性',
   'sim.too-early':
     '运行结束时，这些设置所需的恢复时间（最长 {ms} 毫秒）还没有过去，因此无法判定活性',
   'scenario.no-leader-site': '空（这里不能指定 Leader 的位置）',
