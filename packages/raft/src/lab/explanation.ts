@@ -17,6 +17,11 @@ const caughtUp = worded(
   'once back, a member caught up by itself, and meanwhile only a serializable read there could be stale',
 )
 
+const readsNeedLeader = worded(
+  'explain.reads-need-leader',
+  "a linearizable read needs the leader, whichever member is asked, so it waits for the leader's slow links too",
+)
+
 export function explain(seen: Incident, run: JudgedRun<RaftLabConfig>): readonly WordedFact[] {
   const { config, like } = run.scenario
   if (like === 'etcd' && 5 * config.heartbeatMs > config.electionTimeoutMinMs) {
@@ -27,10 +32,24 @@ export function explain(seen: Incident, run: JudgedRun<RaftLabConfig>): readonly
   const isKept = seen.leaderless?.hasEnded === true && run.verdict.is === 'holds'
   return [
     ...(seen.lostQuorum ? ofLostQuorum(seen, config) : ofMembers(seen, config)),
+    ...(hasDelayedReads(seen, run) ? [readsNeedLeader] : []),
     ...(like === 'etcd' ? ofEtcd(seen, run) : []),
     ...(hasCaughtUp(seen, run) ? [caughtUp] : []),
     ...(isKept ? [worded('explain.writes-kept', 'no acknowledged write was lost')] : []),
   ]
+}
+
+/** Whether a link of the leader became slow, and a linearizable read then took at least its delay. */
+function hasDelayedReads({ marks, longestMs }: Incident, run: JudgedRun<RaftLabConfig>): boolean {
+  const { config, faults } = run.scenario
+  if (config.readsFrom === 'stale' || !faults.some((one) => one.do === 'slow')) return false
+  return [...run.trace.events()].some(({ kind, at, node, peer, value: delay }) => {
+    if (kind !== 'slow' || delay === 0) return false
+    const leader = marks('became leader').findLast((mark) => mark.at <= at)?.node
+    return (
+      (node === leader || peer === leader) && (longestMs?.('get', at / 1000) ?? 0) >= delay / 1000
+    )
+  })
 }
 
 /** The lab's rules compare the replicas at the end. Where an election is the story, the return is not. */

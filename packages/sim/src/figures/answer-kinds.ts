@@ -7,7 +7,7 @@ export interface AnswerKind extends Pick<OperationFigures, 'count' | 'p50Ms' | '
   readonly outcome: 'answered' | 'failed' | 'unanswered'
   /** The kind or the reason in English. Ids and numbers are left out, so that equal reasons meet. */
   readonly words: string
-  /** The same for translation, if the client gave a fact. Otherwise `answer.WORDS` translates it. */
+  /** The same for translation, if the client gave a fact. It keeps the numbers that all have in common. Otherwise `answer.WORDS` translates it. */
   readonly fact?: Fact
 }
 
@@ -34,8 +34,14 @@ export function answerKindsOf(
     const sorted = [...groups].sort(([, a], [, b]) => b.length - a.length)
     const rest = sorted.splice(kindsMax).flatMap(([, group]) => group)
     const kinds = sorted.map(([words, group]): AnswerKind => {
-      const fact = reasons.get(group[0]?.answer ?? '')
-      return { outcome, words, ...(fact && { fact: stableFact(fact) }), ...durationsOf(group) }
+      const answers = [...new Set(group.map(({ answer = '' }) => answer))]
+      const [fact, ...others] = answers.flatMap((answer) => reasons.get(answer) ?? [])
+      return {
+        outcome,
+        words,
+        ...(fact && { fact: commonFact(fact, others) }),
+        ...durationsOf(group),
+      }
     })
     return rest.length === 0 ? kinds : [...kinds, { outcome, words: 'other', ...durationsOf(rest) }]
   })
@@ -55,15 +61,36 @@ function briefWords(text: string, fact: Fact | undefined): string {
 }
 
 function stableWords(text: string): string {
-  return text.slice(0, wordsMax).replaceAll(/[\w#/-]*\d(?:[\w#/.:-]*\w)?/g, '…')
+  return shortened(text).replaceAll(/[\w#/-]*\d(?:[\w#/.:-]*\w)?/g, '…')
 }
 
-function stableFact({ say, ...fields }: Fact): Fact {
-  const stable = (value: FactValue): FactValue =>
-    typeof value === 'object' ? stableFact(value) : stableWords(String(value))
-  const entries = Object.entries(fields).map(([name, value]) => [
-    name,
-    typeof value === 'object' && !('say' in value) ? value.map(stable) : stable(value),
-  ])
+/** A long text ends before its last clause that fits, or else after a whole word. */
+function shortened(text: string): string {
+  if (text.length <= wordsMax) return text
+  const start = text.slice(0, wordsMax + 1)
+  return (/^(.+)[:;,.] /.exec(start) ?? /^(.+) /.exec(start))?.[1] ?? text.slice(0, wordsMax)
+}
+
+/** A fact without the ids and numbers in which others differ from it. */
+function commonFact({ say, ...fields }: Fact, others: readonly Fact[]): Fact {
+  const entries = Object.entries(fields).map(([name, value]) => {
+    const isCommon = others.every((other) => JSON.stringify(other[name]) === JSON.stringify(value))
+    if (isCommon) return [name, value]
+    return [
+      name,
+      typeof value === 'object' && !('say' in value) ? value.map(stableValue) : stableValue(value),
+    ]
+  })
   return { ...Object.fromEntries(entries), say }
+}
+
+function stableValue(value: FactValue): FactValue {
+  if (typeof value !== 'object') return stableWords(String(value))
+  return commonFact(value, [{ say: value.say }])
+}
+
+/** A kind in English. Unlike `words`, which is its key across runs, it has the numbers that all have in common. */
+export function englishOf({ words, fact }: Pick<AnswerKind, 'words' | 'fact'>): string {
+  const text = fact?.['text']
+  return typeof text === 'string' && stableWords(text) === words ? shortened(text) : words
 }

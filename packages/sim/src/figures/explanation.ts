@@ -2,7 +2,7 @@
 import type { Fact, Fault, NodeId } from '@lockstep/process'
 import { kindOfFault, type Incident, type ServerFault } from '../lab/incident.ts'
 import { siteNamedBy } from '../sites.ts'
-import { type AnswerKind, answerKindsOf } from './answer-kinds.ts'
+import { type AnswerKind, answerKindsOf, englishOf } from './answer-kinds.ts'
 import { isTakenAway } from './down-applications.ts'
 import { clusterOf } from './event-counts.ts'
 import type { Failover } from './failover.ts'
@@ -23,6 +23,7 @@ export interface Circumstances {
   readonly failover: Failover | undefined
   readonly lostQuorum: boolean
   readonly failures: readonly AnswerKind[]
+  readonly samples: readonly Sample[]
   readonly to: number
 }
 
@@ -39,11 +40,15 @@ export function clausesOf(explain: Explain, circumstances: Circumstances): reado
     failures.find(({ words, fact }) => words === reason || fact?.say === reason)
   const hasFailed = (reason: string): boolean => kindOf(reason) !== undefined
   const failedAfterMs = (reason: string): number => kindOf(reason)?.p50Ms ?? 0
+  const longestMs = (operation: string, fromMs: number): number =>
+    circumstances.samples
+      .filter(({ name, start }) => name === operation && start >= 1000 * fromMs)
+      .reduce((longest, { start, end }) => Math.max(longest, (end - start) / 1000), 0)
   const leaderless = failover?.leaderless
   return [
     (lostQuorum ? undefined : keptQuorumIn(circumstances.servers, leaderless)) ?? [],
     leaderClause(faults, circumstances) ?? [],
-    explain({ faults, blocked, leaderless, lostQuorum, hasFailed, failedAfterMs }),
+    explain({ faults, blocked, leaderless, lostQuorum, hasFailed, failedAfterMs, longestMs }),
   ].flat()
 }
 
@@ -144,7 +149,8 @@ function mayHaveArrived({ application, sent, end }: Sample, faults: readonly Fau
 }
 
 /** A reason that is named by its code has a sentence with advice, which is too long here. */
-export function reasonFact({ fact, words }: AnswerKind): Fact {
+export function reasonFact(kind: AnswerKind): Fact {
+  const { fact, words } = kind
   const isCode = fact === undefined || fact.say.endsWith(`.${words.replaceAll(' ', '-')}`)
-  return { ...(isCode ? { say: `answer.${words}` } : fact), text: words }
+  return { ...(isCode ? { say: `answer.${words}` } : fact), text: englishOf(kind) }
 }

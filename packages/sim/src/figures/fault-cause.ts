@@ -1,10 +1,15 @@
 /** Names the faults behind what happened in a span of time. */
-import type { Fact, Milliseconds, NodeId } from '@lockstep/process'
+import type { Fact, Fault, Milliseconds, NodeId } from '@lockstep/process'
 import { kindOfFault } from '../lab/incident.ts'
 import { siteNamedBy } from '../sites.ts'
 import { clusterOf, type LeaderEvent } from './event-counts.ts'
 import type { FaultSpan } from './fault-spans.ts'
-import { figureSentences, timeFact } from './sentences.ts'
+import { timeFact } from './sentences.ts'
+
+/** More faults are counted, and not named. */
+const namedMax = 4
+
+type LinkFault = Extract<Fault, { readonly to: NodeId }>
 
 /**
  * The faults that were in force at some time of a span, or else the last one before it. One that ended shortly before
@@ -18,11 +23,38 @@ export function causeOf(
 ): Fact {
   const begun = faults.filter((one) => one.fromMs <= toMs)
   const inForce = begun.filter((one) => (one.toMs ?? toMs) >= fromMs - (toMs - fromMs))
-  if (inForce.length > 2) return { say: 'figures.cause-several', count: inForce.length }
-  const [one = begun.at(-1) ?? faults[0], other] = inForce
-  const first = faultCause(one, fromMs, toMs, events)
-  if (other === undefined) return first
-  return { say: 'figures.cause-two', first, second: faultCause(other, fromMs, toMs, events) }
+  const spans = inForce.length > 0 ? inForce : [begun.at(-1) ?? faults[0]]
+  const slow = slowLinksCause(inForce, events)
+  const facts = spans.map((span) =>
+    slow !== undefined && isSlowLink(span?.fault) ? slow : faultCause(span, fromMs, toMs, events),
+  )
+  const causes = [...new Map(facts.map((fact) => [JSON.stringify(fact), fact])).values()]
+  if (causes.length > namedMax) return { say: 'figures.cause-several', count: spans.length }
+  const [only] = causes
+  return only !== undefined && causes.length === 1 ? only : { say: 'figures.cause-list', causes }
+}
+
+function isSlowLink(fault: Fault | undefined): fault is Extract<Fault, { readonly do: 'slow' }> {
+  return fault?.do === 'slow' && fault.by > 0
+}
+
+/** Several slow links as one cause, if they have an end in common. */
+function slowLinksCause(
+  spans: readonly FaultSpan[],
+  events: readonly LeaderEvent[],
+): Fact | undefined {
+  const slow = spans.filter(({ fault }) => isSlowLink(fault))
+  const links = slow.map(({ fault }) => fault).filter(isSlowLink)
+  const [first, second] = links
+  if (first === undefined || second === undefined) return undefined
+  const [node, peer] = [first.from, first.to].filter((end) =>
+    links.every(({ from, to }) => end === from || end === to),
+  )
+  if (node === undefined) return undefined
+  const name = (id: NodeId): Fact | NodeId => memberOf(id, slow[0]?.fromMs ?? 0, events)
+  return peer === undefined
+    ? { say: 'figures.cause-slow-links', node: name(node) }
+    : { say: 'figures.cause-slow-both', from: name(node), to: name(peer) }
 }
 
 /** One fault as the cause of what happened in a span. */
@@ -33,26 +65,41 @@ function faultCause(
   events: readonly LeaderEvent[],
 ): Fact {
   const { fault, fromMs: atMs = 0, toMs: endMs } = span ?? {}
-  const other = { say: 'figures.cause-other', time: timeFact({ ms: atMs }) }
-  if (fault?.do === 'partition') return { say: 'figures.cause-partition' }
-  if (fault?.do === 'cut')
-    return { say: 'figures.cause-cut', from: targetOf(fault.from), to: targetOf(fault.to) }
-  if (fault === undefined || !('node' in fault)) return other
+  const time = timeFact({ ms: atMs })
+  if (fault === undefined) return { say: 'figures.cause-other', time }
+  if (fault.do === 'heal' || isRepair(fault)) return { say: 'figures.cause-repair', time }
+  if (fault.do === 'partition') return { say: 'figures.cause-partition' }
+  if (!('node' in fault)) return linkCause(fault)
+  if (fault.do === 'restart' || fault.do === 'resume')
+    return { say: 'figures.cause-return', node: targetOf(fault.node) }
+  if (fault.do === 'clock') {
+    const kind = !fault.jump ? 'rate' : fault.jump > 0 ? 'ahead' : 'back'
+    const jump = timeFact({ ms: Math.abs(fault.jump ?? 0) })
+    return { say: `figures.cause-clock-${kind}`, node: memberOf(fault.node, atMs, events), jump }
+  }
   const kind = kindOfFault(fault)
-  if (!(`figures.cause-${kind}` in figureSentences.en)) return other
   // A member that returns with a later term deposes the leader, although its absence did no harm.
   const isReturn =
     typeof endMs === 'number' &&
     endMs <= toMs &&
     fromMs > (atMs + endMs) / 2 &&
     fromMs - endMs < endMs - atMs
-  if (isReturn && kind !== 'stall')
+  if (isReturn && kind !== 'stall' && kind !== 'throttle')
     return { say: 'figures.cause-return', node: targetOf(fault.node) }
-  // A server without a number, such as a Redis master, has a name that says more.
-  const leader = clusterOf(fault.node) === '' ? undefined : leaderAt(events, fault.node, atMs)
   const isSiteKill = kind === 'crash' && siteNamedBy(fault.node) !== undefined
   const say = `figures.cause-${isSiteKill ? 'site-crash' : kind}`
-  return { say, node: targetOf(fault.node, leader) }
+  return { say, node: memberOf(fault.node, atMs, events) }
+}
+
+function isRepair(fault: Fault): boolean {
+  if (fault.do === 'mend' || fault.do === 'release') return true
+  return ('by' in fault && fault.by === 0) || ('share' in fault && fault.share === 0)
+}
+
+function linkCause(fault: LinkFault): Fact {
+  const ends = { from: targetOf(fault.from), to: targetOf(fault.to) }
+  const isBoth = 'both' in fault && fault.both === true
+  return { say: `figures.cause-${fault.do}${isBoth ? '-both' : ''}`, ...ends }
 }
 
 /** The last winner of an election in the cluster of `member`. */
@@ -67,8 +114,13 @@ export function leaderAt(
   )?.node
 }
 
-function targetOf(name: string, leader?: NodeId): Fact | NodeId {
+/** 'The leader', if it is that. A server without a number, such as a Redis master, has a name that says more. */
+function memberOf(name: string, atMs: Milliseconds, events: readonly LeaderEvent[]): Fact | NodeId {
+  const isLeader = clusterOf(name) !== '' && leaderAt(events, name, atMs) === name
+  return isLeader ? { say: 'figures.leader' } : targetOf(name)
+}
+
+function targetOf(name: string): Fact | NodeId {
   const site = siteNamedBy(name)
-  if (site !== undefined) return { say: 'figures.site', site }
-  return name === leader ? { say: 'figures.leader' } : name
+  return site === undefined ? name : { say: 'figures.site', site }
 }

@@ -153,7 +153,7 @@ function explained(
   const suffix = isShare ? '' : '-count'
   const failures = failuresAmong(served, reasons)
   const lostQuorum = what.say === 'figures.no-quorum'
-  const seen = { servers, blocked, lostQuorum, failures, to: period.to }
+  const seen = { servers, blocked, lostQuorum, failures, samples: served, to: period.to }
   const clauses = explain ? clausesOf(explain, { ...seen, failover: worstFailover(failovers) }) : []
   const isCounted = joint !== undefined && count > 0
   if (clauses.length === 0)

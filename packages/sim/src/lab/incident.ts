@@ -32,6 +32,8 @@ export interface Incident {
   readonly hasFailed: (reason: string) => boolean
   /** The median duration of those operations; 0 without one. */
   readonly failedAfterMs: (reason: string) => Milliseconds
+  /** The longest duration of the operations of a name that began from a moment on; 0 without one. */
+  readonly longestMs?: (operation: string, fromMs: Milliseconds) => Milliseconds
   /** The marks of a name, until the final reads. */
   readonly marks: (name: string) => readonly TraceEvent[]
 }
