@@ -14,6 +14,7 @@ import {
 import {
   type Caveats,
   faultPhases,
+  englishOf,
   figureSentences,
   notesOn,
   presetOf,
@@ -139,10 +140,10 @@ function say({ words }: Lab, fact: Fact): string {
 }
 
 function kindLines({ answers = [] }: Figures): string[] {
-  const rows = answers.map(({ outcome, words, count, p50Ms }) => [
-    outcome,
-    ...[count, p50Ms].map(figureText),
-    words,
+  const rows = answers.map((kind) => [
+    kind.outcome,
+    ...[kind.count, kind.p50Ms].map(figureText),
+    englishOf(kind),
   ])
   return rows.length === 0 ? [] : table([['outcome', 'count', 'p50 ms', 'kind or reason'], ...rows])
 }

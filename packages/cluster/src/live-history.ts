@@ -1,10 +1,18 @@
-import type { History, HistoryEvent, NodeId, Recorder } from '@lockstep/process'
+import type { Fact, History, HistoryEvent, NodeId, Recorder } from '@lockstep/process'
+
+const reasonsMax = 10_000
 
 /**
  * Records the history of all clients of a live system, for a checker (`Judge`). `now` is their shared clock,
  * in microseconds; by default that of this process. `onEvent` is called with each event.
  */
 export class LiveHistory<Op = unknown, Value = unknown> {
+  /**
+   * The fact behind each `why`, as far as the clients gave one.
+   *
+   * @internal
+   */
+  readonly reasons: Map<string, Fact> = new Map()
   readonly #events: HistoryEvent<Op, Value>[] = []
   readonly #now: () => number
   readonly #onEvent: (event: HistoryEvent<Op, Value>) => void
@@ -82,6 +90,10 @@ export class LiveHistory<Op = unknown, Value = unknown> {
       this.#events.push(event)
       this.#onEvent(event)
     }
+    const fail = (type: 'fail' | 'info', id: number, why: string, fact: Fact | undefined): void => {
+      if (fact !== undefined && this.reasons.size < reasonsMax) this.reasons.set(why, fact)
+      note({ type, at: this.#now(), client, id, why })
+    }
     return {
       invoke: (op) => {
         const id = ++this.#lastId
@@ -89,9 +101,9 @@ export class LiveHistory<Op = unknown, Value = unknown> {
         return id
       },
       ok: (id, value) => note({ type: 'ok', at: this.#now(), client, id, value }),
-      fail: (id, why) => note({ type: 'fail', at: this.#now(), client, id, why }),
-      info: (id, why) => {
-        note({ type: 'info', at: this.#now(), client, id, why })
+      fail: (id, why, fact) => fail('fail', id, why, fact),
+      info: (id, why, fact) => {
+        fail('info', id, why, fact)
         client = this.#nextName(name)
       },
     }

@@ -38,11 +38,11 @@ export function outcomeRecorder(
       onOutcome({ type: 'ok', value })
     },
     fail: (id, why, fact) => {
-      record?.fail(id, why)
+      record?.fail(id, why, fact)
       onOutcome({ type: 'fail', why, ...(fact && { fact }) })
     },
     info: (id, why, fact) => {
-      record?.info(id, why)
+      record?.info(id, why, fact)
       onOutcome({ type: 'info', why, ...(fact && { fact }) })
     },
   }

@@ -52,6 +52,7 @@ export {
 export { absentNames } from './faults/names.ts'
 export { faultReport, skippedReport, targetLabel } from './faults/report.ts'
 export { namesIn, withHolders, withNames } from './faults/targets.ts'
+export { englishOf } from './figures/answer-kinds.ts'
 export { clusterOf, EventCounts } from './figures/event-counts.ts'
 export { cellCaveats } from './design/table.ts'
 export { faultPhases } from './figures/breakdown.ts'

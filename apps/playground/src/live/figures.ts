@@ -99,6 +99,7 @@ export class LiveFigures {
       thinkMs: this.#scenario.load?.thinkMs,
       leadership: { events: this.#counts.leaderEvents.map(scaled), end: feed.now() / factor },
       sites: faults.sites,
+      reasons: clients.history.reasons,
       safeguards: safeguardCounts(lab.form?.safeguards, feed.marks),
     })
   }

@@ -1,7 +1,7 @@
 /** The figures of a run in the language of the page. */
 import type { Fact } from '@lockstep/process'
 import { type AnswerKind, type Figures, type Outage, Speaker } from '@lockstep/sim'
-import { type Caveats, figureSentences } from '@lockstep/sim/internal'
+import { type Caveats, englishOf, figureSentences } from '@lockstep/sim/internal'
 import { capitalized, milliseconds, words } from './words.ts'
 import type { Run } from '../../run/run.ts'
 import { language, texts, translate, translations } from '../../texts.ts'
@@ -18,7 +18,7 @@ export function answerText(run: Run | undefined, kind: Pick<AnswerKind, 'words' 
   const isKnown = fact !== undefined && fact.say in sentencesOf(run)
   return isKnown && language() !== 'en' && !(id in translations())
     ? speakerFor(run).say(fact)
-    : translate(kind.words, id)
+    : translate(englishOf(kind), id)
 }
 
 /** Says which answers a run's latencies describe, unless they describe all. */

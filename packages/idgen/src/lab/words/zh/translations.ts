@@ -90,6 +90,19 @@ export const translations: Sentences = {
     '从提交时不刷日志的数据库加载号段。数据库崩溃后，这些号段被回滚。',
   'flaw.counter-set-twice': 'Redis 淘汰计数器后，重复的请求又把它初始化了一次，于是号码重复。',
 
+  'answer.clock behind': '时钟回拨',
+  'answer.exhausted': 'ID 已耗尽',
+  'answer.no worker': '没有空闲的机器号',
+  'answer.worker lost': '机器号已失效',
+  'answer.lease lost': '机器号的租约已失效',
+  'answer.store behind': '存储中的值已回退',
+  'answer.late': '存储没有及时响应',
+  'answer.evicts': 'Redis 可能淘汰计数器',
+  'answer.unflushed': '存储没有刷盘',
+  'answer.no response': '没有及时得到响应',
+  'answer.not saved': '高水位无法保存',
+  'answer.not loaded': '高水位无法加载',
+  'answer.flapping': 'Redis 服务器反复切换',
   'error.clock-behind':
     '时钟落后于上一个 id：请在 {ms} 毫秒后重试。小幅回拨可以把 clockBack 设为 borrow 或 reserve；大幅回拨请校正时钟，如果是之前读错了时钟，请换一个机器号',
   'error.exhausted':

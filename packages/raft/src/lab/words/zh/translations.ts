@@ -7,6 +7,12 @@ import { marks } from './marks.ts'
 /** Few runs reach a refusal, so the type demands a sentence for each code. */
 const failures: Sentences & Record<`failed.${RefusalCode | ChangeRefusalCode}`, string> = {
   'failed.watch': '监听被拒绝，节点可能已属于另一个集群：请重新读取这些键，再从那里继续监听',
+  'answer.not leader': '没有找到 Leader',
+  'answer.not leader with leader': '没有联系上 Leader',
+  'answer.overloaded': 'Leader 过载',
+  'answer.dropped': '命令被丢弃',
+  'answer.dropped with leader': 'Leader 正在转交领导权',
+  'answer.no space': '存储已满',
   'failed.overloaded': 'Leader 有太多未完成的请求：请稍后再试，或减少同时进行的命令',
   'failed.too-large-command':
     '命令有 {bytes} 字节，日志最多接受 {max} 字节：请拆分命令，或在所有节点和客户端上调大 entryBytesMax',
