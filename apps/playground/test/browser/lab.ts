@@ -13,12 +13,20 @@ export async function traceHash(page: Page, except = '-'): Promise<string> {
   return (await hash.filter({ hasText: /^[0-9a-f]{16}$/, hasNotText: except }).textContent()) ?? ''
 }
 
-export function openTool(page: Page, tool: Tool): Promise<void> {
-  return page.getByTestId(`tool-${tool}`).click()
+/** Opens Set up, Analyse or Share, unless it is open. */
+export async function open(page: Page, panel: 'setup' | 'analyse' | 'share'): Promise<void> {
+  const button = page.getByTestId(panel)
+  if ((await button.getAttribute('aria-expanded')) === 'false') await button.click()
+}
+
+export async function openTool(page: Page, tool: Tool): Promise<void> {
+  await open(page, 'analyse')
+  await page.getByTestId(`tool-${tool}`).click()
 }
 
 /** Unfolds a section of the form, such as `load`. */
 export async function unfold(page: Page, section: string): Promise<void> {
+  await open(page, 'setup')
   const fold = page.locator(`[data-fold$=".${section}"]`)
   if ((await fold.getAttribute('open')) === null) await fold.locator(':scope > summary').click()
 }
@@ -27,21 +35,16 @@ export function switchTo(page: Page, world: 'live' | 'simulated'): Promise<void>
   return page.locator(`[data-choice="world=${world}"][aria-pressed=false]`).click()
 }
 
-/** Presses Start, as soon as the processes of a live run are ready. */
-export async function start(page: Page): Promise<void> {
-  await page.getByTestId('held').getByRole('button').click()
-  await page.getByTestId('held').waitFor({ state: 'detached' })
-}
-
-/** Starts the open run as OS processes, and then its scenario. */
+/** Runs the open run as OS processes, and waits until they have started. */
 export async function goLive(page: Page): Promise<void> {
   await traceHash(page)
   await switchTo(page, 'live')
-  await start(page)
+  await page.locator('[data-testid=verdict-line][data-stage]').waitFor()
 }
 
 /** Chooses a part of a design, or with `failure` what goes wrong. */
 export async function choose(page: Page, part: string, value: string): Promise<void> {
+  await open(page, 'setup')
   const before = await traceHash(page)
   await page.locator(`[data-choice=${part}] select`).selectOption(value)
   await traceHash(page, before)
@@ -49,9 +52,8 @@ export async function choose(page: Page, part: string, value: string): Promise<v
 
 /** Types an operation into the client. */
 export async function type(page: Page, line: string): Promise<void> {
-  await openTool(page, 'client')
   await page.getByTestId('console-input').fill(line)
-  await page.getByTestId('console-run').click()
+  await page.getByTestId('console-input').press('Enter')
 }
 
 /** Runs the command of the palette that has these words. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { ticks, within, zoomed } from '../../src/page/lab/timeline/scale.ts'
+import { ticks, within, zoomed } from '../../src/page/timeline/scale.ts'
 
 describe('the window of the time line', () => {
   it('stays in the run and keeps the time under the pointer', () => {

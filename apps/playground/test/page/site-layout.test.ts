@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Rect } from '../../src/page/stage/geometry.ts'
-import { boundsIn } from '../../src/page/stage/layout.ts'
+import { boundsIn, type Layout } from '../../src/page/stage/layout.ts'
 import { layOutSites } from '../../src/page/stage/sites/layout.ts'
 
 const ids = (prefix: string, count: number): string[] =>
@@ -24,6 +24,13 @@ const sitesOf = (min: number, max: number) =>
       })),
     )
   })
+
+function rectOf(layout: Layout, id: string): Rect | undefined {
+  const { radius } = layout
+  const at = layout.nodes.get(id)
+  if (at === undefined) return boundsIn(layout).get(id)
+  return { x: at.x - radius, y: at.y - radius, width: 2 * radius, height: 2 * radius }
+}
 
 const slack = 1e-6
 
@@ -60,7 +67,7 @@ test.each([
       expect(layout.lines).toHaveLength(max > 4 ? 0 : (sites.length * (sites.length - 1)) / 2)
       layout.boxes.forEach(({ area, head }, i) => {
         const { nodes = [], clients = [] } = sites[i] ?? {}
-        const inside = [...nodes, ...clients].flatMap((id) => boundsIn(layout).get(id) ?? [])
+        const inside = [...nodes, ...clients].flatMap((id) => rectOf(layout, id) ?? [])
         expect(inside).toHaveLength(nodes.length + (layout.clients.size > 0 ? clients.length : 0))
         expectWithin(area, inside)
         expectApart([head, ...inside])
