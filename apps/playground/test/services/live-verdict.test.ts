@@ -37,6 +37,22 @@ async function savedText(page: Page, part?: HistoryPart): Promise<string> {
   return response.text + (response.next ? await savedText(page, response.next) : '')
 }
 
+test('the figures of a live run have the facts of its failures, for their translation', async () => {
+  const page = await goLive('zab', 3)
+  await operate(page, 'put x 1')
+  for (const node of ['n1', 'n2', 'n3']) await inject(page, { do: 'crash', node })
+  await page.answer(page.ask({ type: 'operate', at: 0, line: 'get x' }))
+  await expect
+    .poll(() => page.answer(page.ask({ type: 'figures' })), { timeout: 60_000 })
+    .toMatchObject({
+      figures: {
+        answers: expect.arrayContaining([
+          expect.objectContaining({ fact: expect.objectContaining({ say: expect.stringMatching(/^error\./) }) }),
+        ]),
+      },
+    })
+}, 140_000)
+
 describe('the verdict of a live run', { timeout: 140_000 }, () => {
   test('is final after a heal and the final reads, and provisional again after an action', async () => {
     const page = await goLive('zk', 3)
