@@ -47,7 +47,9 @@ test('the figures of a live run have the facts of its failures, for their transl
     .toMatchObject({
       figures: {
         answers: expect.arrayContaining([
-          expect.objectContaining({ fact: expect.objectContaining({ say: expect.stringMatching(/^error\./) }) }),
+          expect.objectContaining({
+            fact: expect.objectContaining({ say: expect.stringMatching(/^error\./) }),
+          }),
         ]),
       },
     })

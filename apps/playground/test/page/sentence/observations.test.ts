@@ -18,7 +18,14 @@ function rowsOf(second: number): readonly Row[] {
 
 test('an outage and its fault keep their times when the page drops the old rows of a live run', () => {
   const scenario = { ...labNamed('raft').scenario }
-  const record = new LiveRecord({ world: 'live', scenario, link: '', nodes: ['n1'], clients: ['c1'], epoch: '' })
+  const record = new LiveRecord({
+    world: 'live',
+    scenario,
+    link: '',
+    nodes: ['n1'],
+    clients: ['c1'],
+    epoch: '',
+  })
   const keyframes = new Keyframes()
   let length = 0
   for (let second = 0; second < 20; second++) {
