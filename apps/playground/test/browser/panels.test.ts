@@ -3,7 +3,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findChromium, Playground } from './browser.ts'
 import { open, openTool, traceHash, unfold } from './lab.ts'
 import { more } from './stage.ts'
-import { more } from './stage.ts'
 
 const folded = (page: Page, section: string) =>
   page.locator(`[data-fold$=".${section}"] > summary > span`)

@@ -115,10 +115,11 @@ test('a run is extended before the cursor reaches the end of its load, until a l
   fc.assert(
     fc.property(drawn, ({ healMs, atMs, length, extensionLimitMs }) => {
       const need = extensionAt({ length, header: { scenario: { healMs }, extensionLimitMs } }, atMs)
-      if (extensionLimitMs === undefined || atMs < healMs - 2_000) expect(need).toBeUndefined()
-      else if (length < extendedRowsMax && healMs < extensionLimitMs)
-        expect(need).toBeGreaterThanOrEqual(Math.max(atMs, healMs) + 10_000)
-      else expect(need).toBe(atMs < healMs ? undefined : 'limit')
+      const isNear = extensionLimitMs !== undefined && atMs >= healMs - 2_000
+      const hasRoom = length < extendedRowsMax && healMs < extensionLimitMs
+      const isExtended = typeof need === 'number' && need >= Math.max(atMs, healMs) + 10_000
+      expect(isExtended).toBe(isNear && hasRoom)
+      expect(need === 'limit').toBe(isNear && !hasRoom && atMs >= healMs)
     }),
   )
 })

@@ -98,7 +98,7 @@ function isRepair(fault: Fault): boolean {
 
 function linkCause(fault: LinkFault): Fact {
   const ends = { from: targetOf(fault.from), to: targetOf(fault.to) }
-  const isBoth = 'both' in fault && fault.both === true
+  const isBoth = 'both' in fault && fault.both
   return { say: `figures.cause-${fault.do}${isBoth ? '-both' : ''}`, ...ends }
 }
 

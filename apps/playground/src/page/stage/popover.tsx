@@ -97,29 +97,21 @@ function Row(props: {
       >
         <For each={props.actions}>
           {(action) => (
-            <button
-              type="button"
-              role="menuitem"
-              tabindex="-1"
-              aria-label={action.title}
-              onClick={() => choose(action)}
-            >
+            <Item aria-label={action.title} onClick={() => choose(action)}>
               {stageTexts.verbs[action.verb]}
-            </button>
+            </Item>
           )}
         </For>
-        <button
-          type="button"
-          role="menuitem"
-          tabindex="-1"
-          aria-haspopup="menu"
-          onClick={props.showMore}
-        >
+        <Item aria-haspopup="menu" onClick={props.showMore}>
           {stageTexts.more}
-        </button>
+        </Item>
       </div>
     </Portal>
   )
+}
+
+function Item(props: JSX.ButtonHTMLAttributes<HTMLButtonElement>): JSX.Element {
+  return <button type="button" role="menuitem" tabindex="-1" {...props} />
 }
 
 /** Calls `dismiss` when the user turns to something else. The returned function stops that. */

@@ -2,7 +2,7 @@ import { For, type JSX } from 'solid-js'
 import type { Point, Rect } from './geometry.ts'
 
 /** The content of a tooltip: a heading and a few lines. */
-export interface Tip {
+interface Tip {
   readonly heading: string
   readonly lines: readonly string[]
 }

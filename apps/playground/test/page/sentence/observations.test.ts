@@ -37,11 +37,11 @@ test('an outage and its fault keep their times when the page drops the old rows 
     record.catchUp()
     const { run } = record.shown
     const now = situationAt(run, { row: run.length - 1, at: run.end })
-    if (second > 2)
-      expect(now).toMatchObject({
-        faults: [{ is: 'down', nodes: ['n1'], since: 2e6 }],
-        service: { is: 'blocked', since: 2e6 },
-      })
+    if (second <= 2) continue
+    expect(now).toMatchObject({
+      faults: [{ is: 'down', nodes: ['n1'], since: 2e6 }],
+      service: { is: 'blocked', since: 2e6 },
+    })
   }
   expect(record.shown.run.start).toBeGreaterThan(10e6)
 })

@@ -83,12 +83,13 @@ function expectTrue(now: Situation, lab: Lab, execution: Execution<unknown>): vo
     (event) => event.type === 'ok' && lab.form?.isRejection?.(event.value) !== true,
   )
   const lastSuccessAt = successes.at(-1)?.at ?? 0
-  if (service.is === 'blocked') expect(lastSuccessAt).toBeLessThanOrEqual(service.since)
+  expect(lastSuccessAt).toBeLessThanOrEqual(service.is === 'blocked' ? service.since : at)
   const ends = new Map(execution.history.map((event) => [event.id, event]))
   const hasWaited = [...ends.values()].some((one) => one.type === 'invoke' && one.at < at - 1e6)
-  if (hasWaited && lastSuccessAt < at - 1e6) expect(service.is).toBe('blocked')
-  if (service.is === 'served' || service.is === 'recovered')
-    expect(at - lastSuccessAt).toBeLessThanOrEqual(3e6)
+  const isStuck = hasWaited && lastSuccessAt < at - 1e6
+  expect(service.is).toBe(isStuck ? 'blocked' : service.is)
+  const isGoodNews = service.is === 'served' || service.is === 'recovered'
+  expect(at - lastSuccessAt).toBeLessThanOrEqual(isGoodNews ? 3e6 : at)
 }
 
 const systems: readonly (readonly [string, object])[] = [
@@ -199,7 +200,7 @@ describe('the sentence', () => {
       const told = narrator.tellViolation([verdict, verdict], [cause, cause], 'en')
       const whole = `${harm}, because ${cause}.`
       expect(told.split(' ').length).toBeLessThanOrEqual(25)
-      if (whole.split(' ').length <= 25) expect(told).toBe(whole)
+      expect(told === whole).toBe(whole.split(' ').length <= 25)
     })
     fc.assert(property, { seed: 1, numRuns: 300 })
   })

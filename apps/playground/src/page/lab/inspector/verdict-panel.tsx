@@ -45,18 +45,7 @@ export function VerdictPanel(props: { editor: Editor }): JSX.Element {
             <Show
               when={current().live}
               fallback={
-                <>
-                  <p class="meta">
-                    {texts.verdict.examined(model.run()?.operations.length ?? 0, current().steps)}
-                  </p>
-                  <Expectation is={current().verdict.is} />
-                  <For each={[...unjudgedIn(model), ...caveatsOf(editor), basisOf(model, editor)]}>
-                    {(note) => <p class="meta">{note}</p>}
-                  </For>
-                  <Show when={current().verdict.is === 'unknown'}>
-                    <EndFaults editor={editor} />
-                  </Show>
-                </>
+                <Simulated editor={editor} is={current().verdict.is} steps={current().steps} />
               }
             >
               {(live) => (
@@ -91,6 +80,24 @@ export function VerdictPanel(props: { editor: Editor }): JSX.Element {
         )}
       </Show>
     </div>
+  )
+}
+
+/** What the verdict of a simulated run rests on, and what it leaves open. */
+function Simulated(props: { editor: Editor; is: Verdict['is']; steps: number }): JSX.Element {
+  const { model } = useApp()
+  const { editor } = props
+  return (
+    <>
+      <p class="meta">{texts.verdict.examined(model.run()?.operations.length ?? 0, props.steps)}</p>
+      <Expectation is={props.is} />
+      <For each={[...unjudgedIn(model), ...caveatsOf(editor), basisOf(model, editor)]}>
+        {(note) => <p class="meta">{note}</p>}
+      </For>
+      <Show when={props.is === 'unknown'}>
+        <EndFaults editor={editor} />
+      </Show>
+    </>
   )
 }
 

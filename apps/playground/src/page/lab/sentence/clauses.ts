@@ -119,8 +119,6 @@ function serviceClauses({ service, at, leadership, faults }: Situation): readonl
   // Without a leader, some reads may succeed. That is no good news.
   const isServing = leadership === undefined || leadership.is === 'led'
   switch (service.is) {
-    case 'unknown':
-      return []
     case 'idle':
       return faults.length === 0 ? [] : [clause('now.idle', detail)]
     case 'served':
@@ -145,7 +143,10 @@ function serviceClauses({ service, at, leadership, faults }: Situation): readonl
       const isCause = isServing && service.servers.length > 0
       return isCause ? [blocked, clause('now.all-wait', goodNews, { who })] : [blocked]
     }
+    case 'unknown':
+      break
   }
+  return []
 }
 
 /** A wait that goes on changes only once a second. */

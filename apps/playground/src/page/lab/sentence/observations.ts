@@ -101,33 +101,16 @@ function effectOf(run: Run, row: number): 'fault' | 'repair' | undefined {
   const node = trace.node[row] ?? ''
   const change = (before: unknown, now = trace.value[row] !== 0) =>
     now ? 'fault' : before ? 'repair' : undefined
-  switch (kind) {
-    case 'crash':
-    case 'pause':
-      return 'fault'
-    case 'clock':
-      return change(states.offsets.after(node, row - 1))
-    case 'resume':
-      return change(states.statuses.after(node, row - 1) === 'paused', false)
-    case 'start':
-      return change(states.statuses.after(node, row - 1) ?? !run.header.nodes.includes(node), false)
-    case 'stall':
-      return change(states.stalls.after(node, row - 1))
-    case 'throttle':
-      return change(states.throttles.after(node, row - 1))
-    case 'cut':
-    case 'hold':
-      return 'fault'
-    case 'mend':
-    case 'release':
-    case 'slow':
-    case 'lose': {
-      const { cut, held, slow, lose } = states.link(node, trace.peer[row] ?? '', row - 1)
-      return change({ mend: cut, release: held, slow, lose }[kind])
-    }
-    default:
-      return undefined
-  }
+  if (kind === 'crash' || kind === 'pause' || kind === 'cut' || kind === 'hold') return 'fault'
+  if (kind === 'clock') return change(states.offsets.after(node, row - 1))
+  if (kind === 'stall') return change(states.stalls.after(node, row - 1))
+  if (kind === 'throttle') return change(states.throttles.after(node, row - 1))
+  if (kind === 'resume') return change(states.statuses.after(node, row - 1) === 'paused', false)
+  if (kind === 'start')
+    return change(states.statuses.after(node, row - 1) ?? !run.header.nodes.includes(node), false)
+  if (kind !== 'mend' && kind !== 'release' && kind !== 'slow' && kind !== 'lose') return undefined
+  const { cut, held, slow, lose } = states.link(node, trace.peer[row] ?? '', row - 1)
+  return change({ mend: cut, release: held, slow, lose }[kind])
 }
 
 const known = new WeakMap<object, Observations>()

@@ -4,7 +4,7 @@ import type { Layout, Participants } from '../layout.ts'
 import { hasRoom, type NodeStyle, pack } from './pack.ts'
 
 /** The box of a site. */
-export interface SiteBox {
+interface SiteBox {
   readonly area: Rect
   /** Its name and its state, side by side or in two lines. */
   readonly head: Rect
