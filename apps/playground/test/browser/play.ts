@@ -2,6 +2,7 @@
 import type { Page } from 'playwright-core'
 import { expect, onTestFinished } from 'vitest'
 import { drawSeldom, type Playground } from './browser.ts'
+import { expectFrame, laptop } from './frame.ts'
 import { switchTo } from './lab.ts'
 import { liveState, type RealState, simulatedState } from './real-state.ts'
 import { act, drawLine, heal, participant } from './stage.ts'
@@ -18,19 +19,22 @@ const faults = [
   ['Isolate', 'Rejoin', 'up', /isolated/, /links are repaired/],
 ] as const
 
-/** Kills, pauses, isolates, partitions and heals. A leader is the first victim, and must get a successor. */
+/** Kills, pauses, isolates, partitions and heals. A leader is the first victim, and must get a successor. Nobody may move. */
 export async function play(playground: Playground, lab: string, world: World): Promise<void> {
   const { page, errors } = await playground.open(`?view=lab&lab=${lab}`)
   onTestFinished(() => page.close())
   page.setDefaultTimeout(patiently.timeout)
+  await page.setViewportSize(laptop)
   const sentence = page.getByTestId('sentence')
   await sentence.getByText('Requests succeed').waitFor()
+  const places = await expectFrame(page)
   if (world === 'live') {
     await drawSeldom(page)
     await switchTo(page, 'live')
     await page.locator('[data-choice="world=live"][aria-pressed=true]').waitFor()
     await sentence.getByText('Requests succeed').waitFor()
   }
+  expect(await expectFrame(page)).toEqual(places)
   const leader = await sentence.getAttribute('data-leader')
   const { id = '', name = '' } =
     (await pictureOf(page)).find((one) => one.id === (leader ?? one.id)) ?? {}
@@ -40,6 +44,7 @@ export async function play(playground: Playground, lab: string, world: World): P
     if (fault === 'Kill' && leader !== null)
       await sentence.and(page.locator(`[data-leader]:not([data-leader=${id}])`)).waitFor()
     await expectTruth(page, world, { [id]: status }, fault === 'Isolate' ? [id] : [])
+    expect(await expectFrame(page)).toEqual(places)
     await act(page, id, repair)
     await sentence.filter({ hasNotText: anyFault }).getByText(toldRepair).waitFor()
     await expectTruth(page, world, {}, [])
@@ -51,6 +56,7 @@ export async function play(playground: Playground, lab: string, world: World): P
   await heal(page)
   await sentence.filter({ hasNotText: anyFault }).getByText('links are repaired').waitFor()
   await expectTruth(page, world, {}, [])
+  expect(await expectFrame(page)).toEqual(places)
   expect(errors).toEqual([])
 }
 

@@ -284,7 +284,8 @@ export class Run implements Track {
       if ((kind === 'send' || kind === 'invoke') && !this.active.has(node))
         this.active.set(node, row)
       if (kind === 'mark') this.marks.push(row)
-      else if (kind === 'ok') this.answeredAt.push(this.timeOf(row))
+      else if (kind === 'ok' && trace.name[row] !== 'rejected')
+        this.answeredAt.push(this.timeOf(row))
       else if (kind === 'violation') this.violations.push(row)
     }
   }

@@ -63,6 +63,11 @@ test('the service changes at most four times within a second', () => {
   )
 })
 
+test('the first successes after a fault are told without waiting for a whole second', () => {
+  const service = serviceAt(every(0, 3000))
+  expect([service(150), service(250)]).toEqual([{ is: 'unknown' }, { is: 'served' }])
+})
+
 test('failures near the limit of their share change the service once a second at most', () => {
   const mixed = every(0, 9000).map((call, i) => ({ ...call, isSuccess: i % 11 !== 0 }))
   const service = serviceAt(mixed)

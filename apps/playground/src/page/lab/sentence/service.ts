@@ -30,6 +30,8 @@ export interface Traffic {
 
 /** All but the beginning and the end of an outage is judged only this often, so that the sentence does not flicker. */
 const judgedEveryUs = 1_000_000
+/** The first judgement after a change comes sooner, because a simulation plays slowly. */
+const firstJudgedUs = 200_000
 /** The requests of this time tell how the system does now. */
 const recentUs = 3_000_000
 /** A healthy system rolls a few transactions back too. */
@@ -57,7 +59,9 @@ export function serviceOf(traffic: Traffic): Service {
   // A new judgement waits for a success. Otherwise an outage might replace it a moment later.
   const successes = recent.filter(({ isSuccess, end }) => isSuccess && end <= at)
   const succeededAt = successes.reduce((latest, { end }) => Math.max(latest, end), from)
-  return judged(recent, { ...traffic, at: lastJudged(from, succeededAt) }, from, ended)
+  const first = succeededAt >= from + firstJudgedUs ? from + firstJudgedUs : from
+  const then = Math.max(first, lastJudged(from, succeededAt))
+  return judged(recent, { ...traffic, at: then }, from, ended)
 }
 
 function lastJudged(from: number, at: number): number {
