@@ -53,9 +53,9 @@ test.each([
     /^Requests for the lock of the opera were blocked for 30 s after n\d's process was killed and r1's process was killed/,
   ],
   [
-    'more than two faults are counted',
+    'three faults are all named',
     ['tx', {}, kill('east'), kill('west'), kill('tc')],
-    /^No operation succeeded for at least [\d.]+ s after 3 faults/,
+    /^No operation succeeded for at least [\d.]+ s after east's .*, west's .* and tc's process was killed/,
   ],
   [
     'a lost quorum is named',

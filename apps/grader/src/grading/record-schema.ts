@@ -147,6 +147,7 @@ function changeSchema(given: Basics) {
     ),
     votes: optional(v.object({ granted: listOf(name, 64), needed: between(0, 64) })),
     isJoining: flag,
+    isLeader: flag,
     timer: optional(name),
   })
 

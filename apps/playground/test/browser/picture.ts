@@ -3,8 +3,10 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { builtPage, startServer } from '../../src/server/server.ts'
 import { Playground } from './browser.ts'
-import { choose, goLive, openTool, traceHash, verdict } from './lab.ts'
+import { laptop } from './frame.ts'
+import { choose, goLive, open, openTool, traceHash, verdict } from './lab.ts'
 import { showStep } from './show-step.ts'
+import { drawLine } from './stage.ts'
 
 type Language = 'en' | 'zh'
 
@@ -23,7 +25,8 @@ const pictures: Readonly<Record<string, (page: Page, lang: Language) => Promise<
     await choose(page, 'failure', 'pause')
     await choose(page, 'fence', 'false')
     await verdict(page, 'violated').waitFor()
-    await page.getByTestId('tiers').waitFor()
+    await page.getByTestId('setup').click()
+    await page.locator('[data-testid=sentence][data-is=violated]').waitFor()
   },
   async compare(page, lang) {
     const before = await openLab(page, lang)
@@ -35,28 +38,26 @@ const pictures: Readonly<Record<string, (page: Page, lang: Language) => Promise<
     await page.waitForTimeout(workMs)
   },
   async cluster(page, lang) {
-    await page.setViewportSize({ width: 1440, height: 1080 })
+    await page.setViewportSize(laptop)
     const before = await openLab(page, lang)
     await page.getByRole('radio', { name: '5', exact: true }).click()
     await traceHash(page, before)
+    await page.getByTestId('setup').click()
     await goLive(page)
     const leader = page.locator('[data-node][data-role=leader][data-status=up]')
     await leader.waitFor()
     await page.waitForTimeout(workMs)
-    await leader.click({ button: 'right' })
-    await page.getByRole('menuitem').first().click()
-    await page.locator('[data-node][data-status=down]').waitFor()
-    await leader.waitFor()
+    const old = (await leader.getAttribute('data-node')) ?? ''
+    await drawLine(page, old)
     await page.waitForTimeout(workMs)
-    // While the run plays, the table of logs is drawn less often than the stage.
-    await page.getByRole('button', { name: lang === 'zh' ? '暂停' : 'Pause', exact: true }).click()
-    await page.waitForTimeout(1_000)
+    await page.locator('[data-node][data-role=follower]').last().click()
   },
 }
 
-/** Opens a new experiment, and returns its trace hash. */
+/** Opens a new experiment with its form, and returns its trace hash. */
 async function openLab(page: Page, lang: Language): Promise<string> {
   await page.goto(new URL(`?lang=${lang}&view=lab&lab=raft`, page.url()).href)
+  await open(page, 'setup')
   return traceHash(page)
 }
 

@@ -19,7 +19,7 @@ const addresses: readonly Partial<Address>[] = [
   { screen: 'lesson', experiment: 'raft', step: 3 },
   { screen: 'lesson', experiment: 'raft', atMs: 12.5, link },
   { screen: 'lab', lab: 'shop' },
-  { screen: 'lab', tool: 'client' },
+  { screen: 'lab', tool: 'pictures' },
   { screen: 'lab', watches: JSON.stringify([['a == "#key=]]"', true]]) },
   { screen: 'lab', watches: JSON.stringify([['"#"', false]]), link },
   { screen: 'lab', experiment: 'raft', versus: 'lesson' },

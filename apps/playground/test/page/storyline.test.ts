@@ -27,6 +27,7 @@ function tell(rows: readonly number[]) {
   const source = {
     track: () => track,
     complete: () => true,
+    isRerunning: () => false,
     head: () => undefined,
     changed: () => {},
     stop: () => undefined,

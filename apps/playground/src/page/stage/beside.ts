@@ -1,4 +1,11 @@
+import type { NodeId } from '@lockstep/process'
 import type { Point, Rect, Size } from './geometry.ts'
+
+/** A participant, and its button in a picture. */
+export interface Anchor {
+  readonly id: NodeId
+  readonly element: HTMLElement
+}
 
 const gapPx = 14
 const edgePx = 8

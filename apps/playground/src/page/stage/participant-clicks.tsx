@@ -1,16 +1,10 @@
-import type { NodeId } from '@lockstep/process'
 import { createSignal, type JSX, onCleanup, onMount, Show } from 'solid-js'
 import { setCurrentParticipant } from '../app/acting.ts'
 import { playsRecordings } from '../app/address.ts'
 import { useApp } from '../app/context.ts'
 import { texts } from '../texts.ts'
+import type { Anchor } from './beside.ts'
 import { controls, loadControls } from './load-controls.ts'
-
-/** A participant, and its button in a picture. */
-export interface Anchor {
-  readonly id: NodeId
-  readonly element: HTMLElement
-}
 
 /** Offers the actions of any participant that is clicked within an element, whichever picture has drawn it. */
 export function ParticipantClicks(props: { within: () => HTMLElement }): JSX.Element {

@@ -6,9 +6,8 @@ import { useApp } from '../app/context.ts'
 import { changeRow } from '../app/members.ts'
 import { Menu, type MenuItem, onMenuKey, type PositionedMenu } from '../parts/menu.tsx'
 import { participantName } from '../translate-run.ts'
-import { beside, type Placement } from './beside.ts'
+import { type Anchor, beside, type Placement } from './beside.ts'
 import { moreItems } from './more-items.ts'
-import type { Anchor } from './participant-clicks.tsx'
 import { stageTexts } from './texts.ts'
 
 /** The actions on a participant. They stay as they were at the click, so that no item changes under the pointer. */

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/process'
 import { createSignal, type JSX, Show } from 'solid-js'
 import { Popover } from '../../stage/controls.ts'
-import type { Anchor } from '../../stage/participant-clicks.tsx'
+import type { Anchor } from '../../stage/beside.ts'
 import { texts } from '../../texts.ts'
 
 /** Offers the actions that a participant has in the pictures, also for a client that none of them draws. */

@@ -57,14 +57,17 @@ export function leadershipAt(run: Run, row: number, members: readonly NodeId[]):
 
 /** Whether Sentinel has yet to replace a Redis master that is away. */
 export function lacksMaster(run: Run, row: number, away: readonly NodeId[]): boolean {
-  const masters = run
-    .nodesAt(row)
-    .filter((id) => run.summaries.after(id, row)?.noteFact?.say === 'note-master')
+  const masters = run.nodesAt(row).filter((id) => isMaster(run.summaries.after(id, row)))
   return masters.length > 0 && masters.every((id) => away.includes(id))
 }
 
 function isLeading(summary: Summary | undefined): boolean {
-  return summary?.shape === 'double-ring' || summary?.noteFact?.say === 'note-leader'
+  return summary?.shape === 'double-ring' || (summary?.isLeader === true && !isMaster(summary))
+}
+
+/** A composed lab puts the name of an area before its facts. */
+function isMaster(summary: Summary | undefined): boolean {
+  return summary?.noteFact?.say.endsWith('note-master') === true
 }
 
 /** Observers and learners have none. A voter that catches up after losing its disk still counts towards the quorum. */
