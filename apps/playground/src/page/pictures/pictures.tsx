@@ -33,7 +33,7 @@ import {
 import { NamedClients } from './named-clients.tsx'
 import { Picture } from './picture.tsx'
 import { Point, pointOf } from './point.tsx'
-import { createSize } from './size.ts'
+import { createSize } from '../parts/size.ts'
 import { besideMain, focusedOn, kindsFitting } from './step-focus.ts'
 
 const asideParts = download(() => import('./aside.tsx'))

@@ -1,6 +1,6 @@
 import { createMemo, For, type JSX, Show } from 'solid-js'
 import type { RecordedView, Remark } from '../../traced/recording.ts'
-import { createSize, type Size } from '../pictures/size.ts'
+import { createSize, type Size } from '../parts/size.ts'
 import { keepSubjectsInSight } from './keep-in-sight.ts'
 import { RemarkList } from './remarks.tsx'
 import { recordedTexts } from './texts.ts'

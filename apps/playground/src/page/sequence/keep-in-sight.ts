@@ -1,5 +1,5 @@
 import { type Accessor, createEffect, on } from 'solid-js'
-import { createSize } from '../pictures/size.ts'
+import { createSize } from '../parts/size.ts'
 import { language } from '../texts.ts'
 
 const marginPx = 48

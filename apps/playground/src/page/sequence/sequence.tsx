@@ -1,7 +1,7 @@
 import type { SequenceDiagram, Step } from '@lockstep/patterns/lab'
 import { createEffect, createMemo, For, Index, type JSX, Show } from 'solid-js'
 import type { Remark } from '../../traced/recording.ts'
-import { createSize } from '../pictures/size.ts'
+import { createSize } from '../parts/size.ts'
 import { CallList } from './call-list.tsx'
 import { type Arrow, arrangeSequence, arrowOf, extentOf, type SequenceLayout } from './layout.ts'
 import { toneOf } from './remarks.tsx'

@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/process'
-import type { Point, Rect, Size } from './geometry.ts'
+import type { Size } from '../parts/size.ts'
+import type { Point, Rect } from './geometry.ts'
 
 /** A participant, and its button in a picture. */
 export interface Anchor {

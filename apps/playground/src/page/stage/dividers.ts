@@ -1,5 +1,6 @@
 /** How a partition is drawn: as a line between its groups, or else as outlines. */
 import type { NodeId } from '@lockstep/process'
+import type { Size } from '../parts/size.ts'
 import {
   centreOf,
   inset,
@@ -8,7 +9,6 @@ import {
   pointOn,
   type Rect,
   type Segment,
-  type Size,
 } from './geometry.ts'
 
 /** What sets one group apart from all other participants. */

@@ -1,12 +1,9 @@
+import type { Size } from '../parts/size.ts'
+
 /** All lengths are CSS pixels. */
 export interface Point {
   readonly x: number
   readonly y: number
-}
-
-export interface Size {
-  readonly width: number
-  readonly height: number
 }
 
 export interface Rect extends Point, Size {}

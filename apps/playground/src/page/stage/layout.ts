@@ -1,5 +1,6 @@
 /** Places the participants of the ring. */
 import type { NodeId } from '@lockstep/process'
+import type { Size } from '../parts/size.ts'
 import {
   inset,
   lengthOf,
@@ -8,7 +9,6 @@ import {
   pointOn,
   type Rect,
   type Segment,
-  type Size,
 } from './geometry.ts'
 
 /** How large all nodes are drawn. */

@@ -10,14 +10,13 @@ import {
   untrack,
 } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { createStageSize } from './size.ts'
+import { createSize, type Size, unmeasured } from '../parts/size.ts'
 import type { Run } from '../run/run.ts'
 import { texts } from '../texts.ts'
 import { speakerOf } from '../translate-run.ts'
 import { appearanceAt } from './appearance.ts'
 import { dividersOf } from './dividers.ts'
 import { drawnClients } from './drawn.ts'
-import type { Size } from './geometry.ts'
 import { groupsAt } from './groups.ts'
 import { boundsIn, type Layout, layOut } from './layout.ts'
 import { linksAt } from './links.ts'
@@ -53,7 +52,7 @@ const [boxParts, setBoxParts] = createSignal<typeof BoxParts>()
 /** The ring of the current run, at the cursor. */
 export function Stage(props: StageProps): JSX.Element {
   const { model } = useApp()
-  const [size, watch] = createStageSize()
+  const [size, watch] = createSize(unmeasured)
   return (
     <div class="stage" role="group" aria-label={texts.stage.label} ref={watch}>
       <Show when={size().width > 0 && model.run()}>

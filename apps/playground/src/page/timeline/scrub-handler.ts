@@ -1,6 +1,6 @@
 import type { Model } from '../app/model.ts'
 import type { Flight } from '../run/flights.ts'
-import { pointerPosition, type PositionedTip } from '../stage/tooltip.tsx'
+import { pointerPosition, type PositionedTip } from './tooltip.tsx'
 import { outcomeOf } from '../parts/outcome.ts'
 import { texts } from '../texts.ts'
 import type { Run } from '../run/run.ts'

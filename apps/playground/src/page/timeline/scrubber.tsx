@@ -1,6 +1,6 @@
 import { type JSX, onMount } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import type { PositionedTip } from '../stage/tooltip.tsx'
+import type { PositionedTip } from './tooltip.tsx'
 import { texts } from '../texts.ts'
 import { ScrubHandler, type Surface } from './scrub-handler.ts'
 

@@ -1,7 +1,7 @@
 import type { Figures, Interval } from '@lockstep/sim'
 import { createMemo, createSignal, createUniqueId, For, Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
-import { createSize } from '../../pictures/size.ts'
+import { createSize } from '../../parts/size.ts'
 import { ticksBetween } from '../../pictures/ticks.ts'
 import { speakerOf } from '../../translate-run.ts'
 import { axisWidth, type Band, heightOf, scaleOf, ValueAxis } from './axis.tsx'

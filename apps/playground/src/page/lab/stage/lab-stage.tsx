@@ -12,7 +12,7 @@ import { groupsAt } from '../../stage/groups.ts'
 import { loadControls } from '../../stage/load-controls.ts'
 import { ParticipantClicks } from '../../stage/participant-clicks.tsx'
 import { Partitions } from '../../stage/partitions.tsx'
-import { createStageSize } from '../../stage/size.ts'
+import { createSize, unmeasured } from '../../parts/size.ts'
 import { stageTexts } from '../../stage/texts.ts'
 import { AddNode } from './add-node.tsx'
 import { createDrag } from './drag.ts'
@@ -75,7 +75,7 @@ export function LabStage(props: { run: Run }): JSX.Element {
 /** The partitions of a picture that the browser lays out. The ring knows its places, and draws its own. */
 function MeasuredPartitions(props: { run: Run; stage: () => HTMLElement }): JSX.Element {
   const { model } = useApp()
-  const [size, watch] = createStageSize()
+  const [size, watch] = createSize(unmeasured)
   const [cardChanges, setCardChanges] = createSignal(0)
   const cards = new MutationObserver(() => setCardChanges((count) => count + 1))
   onMount(() => {

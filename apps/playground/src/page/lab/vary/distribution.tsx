@@ -1,7 +1,7 @@
 import { distributionOf, type MeasuredVariant } from '@lockstep/sim/internal'
 import { createMemo, For, Index, type JSX } from 'solid-js'
 import { amount, words } from '../form/words.ts'
-import { createSize } from '../../pictures/size.ts'
+import { createSize } from '../../parts/size.ts'
 import { axisWidth, type Band, heightOf, scaleOf, ValueAxis } from '../figures/axis.tsx'
 import { metricLabel } from '../form/figure-words.ts'
 

@@ -3,7 +3,7 @@ import { caveatsOf, type MeasuredVariant, type Spread, spreadOf } from '@lockste
 import { createMemo, For, Index, type JSX, Show } from 'solid-js'
 import { canonical } from '../../app/canonical.ts'
 import { useApp } from '../../app/context.ts'
-import { createSize } from '../../pictures/size.ts'
+import { createSize } from '../../parts/size.ts'
 import { texts, translateMessage } from '../../texts.ts'
 import { axisWidth, type Band, heightOf, scaleOf, ValueAxis } from '../figures/axis.tsx'
 import type { Editor } from '../form/editor.ts'

@@ -2,7 +2,7 @@ import { createMemo, Index, type JSX } from 'solid-js'
 import { epochVariable } from '../../stage/canvas-theme.ts'
 import { chartAltText } from '../alt-text.ts'
 import type { PictureInput } from '../picture-input.ts'
-import { createSize } from '../size.ts'
+import { createSize } from '../../parts/size.ts'
 import { CaptionTexts, Ruler } from '../svg-parts.tsx'
 import { drawChart, marginsPx } from './drawing.ts'
 

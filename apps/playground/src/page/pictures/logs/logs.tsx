@@ -9,7 +9,7 @@ import { speakerOf } from '../../translate-run.ts'
 import { epochWordOf, logSetupsOf } from '../groups.ts'
 import { Participant } from '../participant.tsx'
 import { type PictureInput, subjectMark } from '../picture-input.ts'
-import { createSize } from '../size.ts'
+import { createSize } from '../../parts/size.ts'
 import { type LogCell, type LogLine, logTable } from './table.ts'
 
 /** The logs of all nodes. A composed lab has a table for each group. */

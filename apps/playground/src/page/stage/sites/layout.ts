@@ -1,5 +1,6 @@
 /** Arranges a box for each site, and the links between the boxes. */
-import { inset, type Point, type Rect, type Size } from '../geometry.ts'
+import type { Size } from '../../parts/size.ts'
+import { inset, type Point, type Rect } from '../geometry.ts'
 import type { Layout, Participants } from '../layout.ts'
 import { hasRoom, type NodeStyle, pack } from './pack.ts'
 

@@ -1,5 +1,6 @@
 /** Places the nodes and the clients of one box. */
-import type { Point, Rect, Size } from '../geometry.ts'
+import type { Size } from '../../parts/size.ts'
+import type { Point, Rect } from '../geometry.ts'
 import {
   boundsOf,
   clientSize,

@@ -7,7 +7,7 @@ import { layOut } from '../../../stage/layout.ts'
 import type { ShownLink } from '../../../stage/links.ts'
 import type { RingParticipant } from '../../../stage/ring-node.tsx'
 import { Ring } from '../../../stage/ring.tsx'
-import { createStageSize } from '../../../stage/size.ts'
+import { createSize, unmeasured } from '../../../parts/size.ts'
 import { texts } from '../../../texts.ts'
 import { homeTexts } from '../../../app/home-texts.ts'
 import { type Frame, members, type NodeFrame, type Story } from './frame.ts'
@@ -33,7 +33,7 @@ export function Cluster(props: { isIdle: boolean }): JSX.Element {
     setClicked(true)
     setPaused(false)
   }
-  const [size, watch] = createStageSize()
+  const [size, watch] = createSize(unmeasured)
   const layout = createMemo(() => layOut(size(), { nodes: members, clients: [] }, false))
   const participants = createMemo(
     () => new Map(members.map((id) => [id, participantOf(id, frame()?.nodes.get(id))])),

@@ -3,7 +3,7 @@ import { createMemo, Index, type JSX, Show } from 'solid-js'
 import { keepEqual } from '../../../app/keep-equal.ts'
 import type { Moment } from '../../../playback/player.ts'
 import type { Rect } from '../../../stage/geometry.ts'
-import { createStageSize } from '../../../stage/size.ts'
+import { createSize, unmeasured } from '../../../parts/size.ts'
 import type { PictureInput } from '../../picture-input.ts'
 import { CardView } from './card-view.tsx'
 import { type Card, tiersOfCards } from './cards.ts'
@@ -20,7 +20,7 @@ const nowhere: Rect = { x: 0, y: 0, width: 0, height: 0 }
  * messages `moment`, which changes with every frame.
  */
 export function Architecture(props: { input: PictureInput; moment: Moment }): JSX.Element {
-  const [size, watch] = createStageSize()
+  const [size, watch] = createSize(unmeasured)
   const input = createMemo(() => props.input)
   const tiers = createMemo<readonly (readonly Card[])[]>((before) => {
     const { run, cast } = input()

@@ -1,5 +1,6 @@
 /** The places and sizes of cards. They depend only on how many cards each tier has, and on the box. */
-import type { Rect, Size } from '../../../stage/geometry.ts'
+import type { Size } from '../../../parts/size.ts'
+import type { Rect } from '../../../stage/geometry.ts'
 
 const cardMax = { width: 340, height: 180 } as const
 /** A tier takes a further column to keep its cards this high, as long as they stay this wide. The best is first. */

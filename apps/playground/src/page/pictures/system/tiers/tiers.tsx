@@ -1,7 +1,7 @@
 import '../../../styles/tiers.css'
 import { createMemo, createSignal, For, Index, type JSX, onCleanup } from 'solid-js'
 import type { Point, Rect } from '../../../stage/geometry.ts'
-import { createSize } from '../../size.ts'
+import { createSize } from '../../../parts/size.ts'
 import { type Arrangement, routeOf } from './routes.ts'
 
 /** Where the cards have come to stand. */

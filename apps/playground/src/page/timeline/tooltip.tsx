@@ -1,5 +1,5 @@
 import { For, type JSX } from 'solid-js'
-import type { Point, Rect } from './geometry.ts'
+import type { Point, Rect } from '../stage/geometry.ts'
 
 /** The content of a tooltip: a heading and a few lines. */
 interface Tip {
