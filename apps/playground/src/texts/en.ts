@@ -6,7 +6,7 @@ import { outside } from './outside.ts'
 import { pictures } from './pictures.ts'
 import { reader } from './reader.ts'
 
-const { count, counted, fixed3, upTo1, ms, aboutMs, signedMs } = numbersIn('en')
+const { count, counted, fixed3, upTo1, ms, aboutMs } = numbersIn('en')
 
 /** All UI strings in English. Other languages have the same keys. */
 export const en = {
@@ -257,46 +257,6 @@ export const en = {
     progress: (steps: number) => `${count.format(steps)} steps run`,
   },
 
-  inspector: {
-    title: 'Inspector',
-    empty: 'Click a node, a message or an operation to look inside.',
-    node: 'Node',
-    message: 'Message',
-    operation: 'Operation',
-    client: 'Client',
-    unpin: 'Clear the selection',
-    faults: 'Inject a fault…',
-    incarnation: 'Incarnation',
-    clock: 'Clock',
-    clockTrue: 'right',
-    clockOff: signedMs,
-    unsynced: 'Unsynced writes',
-    hints: {
-      incarnation: 'How often this node has started. A crash loses everything but its disk.',
-      clock: 'How far the clock of this node is from the true time.',
-      unsynced: 'Writes that the disk has not synced yet. A crash can lose them.',
-    },
-    timers: 'Timers',
-    timerDue: (us: number) => (us >= 0 ? `in ${aboutMs(us)}` : 'due'),
-    log: 'Log',
-    noLog: 'The log is empty.',
-    view: 'Full state',
-    committed: 'committed',
-    applied: 'applied',
-    sent: 'Sent',
-    ended: 'Ended',
-    fate: 'Fate',
-    why: 'Why did this happen',
-    content: 'Content',
-    cause: (kind: string, node: string, name: string) =>
-      [node, kind, name].filter(Boolean).join(' '),
-    notKept: 'The content of this message was not kept.',
-    invoked: 'Invoked',
-    outcome: 'Outcome',
-    goTo: (at: number) => `Go to ${ms(at)}`,
-    viewFailed: (why: string) => `The state could not be read: ${why}`,
-  },
-
   kind: kinds,
 
   events: {
@@ -313,8 +273,8 @@ export const en = {
     title: 'Your client',
     input: 'Operation',
     empty: 'Be a client: type an operation and press Enter.',
-    pending: 'open',
-    ok: (us: number) => `ok after ${aboutMs(us)}`,
+    pending: 'waiting for an answer',
+    ok: (us: number) => `answered after ${aboutMs(us)}`,
     fail: (us: number) => `failed after ${aboutMs(us)}`,
     info: 'nobody knows whether it happened',
     away: {

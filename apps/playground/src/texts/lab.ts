@@ -1,6 +1,7 @@
 import type { Section } from '@lockstep/sim'
+import { numbersIn } from './numbers.ts'
 
-const count = new Intl.NumberFormat('en')
+const { count, ms, aboutMs, signedMs } = numbersIn('en')
 const runs = (n: number): string => `${count.format(n)} ${n === 1 ? 'run' : 'runs'}`
 
 /** The UI strings of the Lab. They are downloaded with it. */
@@ -21,7 +22,7 @@ export const labTexts = {
     toPresent: 'Back to now',
   },
   track: {
-    scale: (most: string) => `answers a second, up to ${most}`,
+    scale: (most: string) => `up to ${most} answers a second`,
     bands: {
       down: (name: string) => `${name} down`,
       paused: (name: string) => `${name} paused`,
@@ -36,6 +37,7 @@ export const labTexts = {
   },
   toLesson: 'Back to the lesson',
   reset: 'Undo all changes',
+  ahead: (time: string) => `Computed ahead to ${time}`,
   why: 'Show what was checked',
   instruments: 'Instruments',
   tools: {
@@ -51,6 +53,7 @@ export const labTexts = {
     title: 'Runs',
     simulated: 'Simulated',
     live: 'Live',
+    repeats: 'The live run repeats the faults and operations of this experiment.',
     hints: {
       simulated: 'Run in virtual time. The processes of a live run end, unless it is shared.',
       live: 'Run the same code as OS processes on this machine.',
@@ -198,6 +201,46 @@ export const labTexts = {
     sent: 'Sent',
     perAnswer: 'Per answer',
     nothing: 'No client asks anything in this run. Choose a load.',
+  },
+
+  inspector: {
+    title: 'Inspector',
+    empty: 'This is no longer part of the run.',
+    node: 'Node',
+    message: 'Message',
+    operation: 'Operation',
+    client: 'Client',
+    unpin: 'Clear the selection',
+    faults: 'Inject a fault…',
+    incarnation: 'Incarnation',
+    clock: 'Clock',
+    clockTrue: 'right',
+    clockOff: signedMs,
+    unsynced: 'Unsynced writes',
+    hints: {
+      incarnation: 'How often this node has started. A crash loses everything but its disk.',
+      clock: 'How far the clock of this node is from the true time.',
+      unsynced: 'Writes that the disk has not synced yet. A crash can lose them.',
+    },
+    timers: 'Timers',
+    timerDue: (us: number) => (us >= 0 ? `in ${aboutMs(us)}` : 'due'),
+    log: 'Log',
+    noLog: 'The log is empty.',
+    view: 'Full state',
+    committed: 'committed',
+    applied: 'applied',
+    sent: 'Sent',
+    ended: 'Ended',
+    fate: 'Fate',
+    why: 'Why did this happen',
+    content: 'Content',
+    cause: (kind: string, node: string, name: string) =>
+      [node, kind, name].filter(Boolean).join(' '),
+    notKept: 'The content of this message was not kept.',
+    invoked: 'Invoked',
+    outcome: 'Outcome',
+    goTo: (at: number) => `Go to ${ms(at)}`,
+    viewFailed: (why: string) => `The state could not be read: ${why}`,
   },
 
   time: {

@@ -12,7 +12,7 @@ export const stage = {
   linkTo: (name: string) => `Link to ${name}…`,
   heal: 'Heal',
   healBetween: (names: readonly string[]) => `Heal the partition that cuts off ${names.join(', ')}`,
-  hint: 'Click a node to kill it. Drag a line to partition.',
+  hint: 'Click a node to break it. Drag a line to partition.',
   nobodySeparated: 'That line separates nobody. Draw it between two nodes.',
   addNode: 'Add a node',
 }

@@ -1,6 +1,7 @@
 import type { LabTexts } from './lab.ts'
+import { numbersIn } from './numbers.ts'
 
-const count = new Intl.NumberFormat('zh')
+const { count, ms, aboutMs, signedMs } = numbersIn('zh')
 
 /** The UI strings of the Lab, in Chinese. */
 export const labTexts: LabTexts = {
@@ -20,7 +21,7 @@ export const labTexts: LabTexts = {
     toPresent: '回到当前',
   },
   track: {
-    scale: (most) => `每秒响应数，最高 ${most}`,
+    scale: (most) => `每秒最多 ${most} 个响应`,
     bands: {
       down: (name) => `${name} 宕机`,
       paused: (name) => `${name} 暂停`,
@@ -35,6 +36,7 @@ export const labTexts: LabTexts = {
   },
   toLesson: '回到课程',
   reset: '撤销所有修改',
+  ahead: (time) => `已预先计算到 ${time}`,
   why: '查看检查了哪些内容',
   instruments: '分析工具',
   tools: {
@@ -50,6 +52,7 @@ export const labTexts: LabTexts = {
     title: '运行方式',
     simulated: '模拟',
     live: '真实进程',
+    repeats: '真实运行会重演这个实验中的故障和操作。',
     hints: {
       simulated: '在虚拟时间中运行。如果真实运行没有分享给别人，它的进程会随之结束。',
       live: '在本机把同一份代码作为操作系统进程启动。',
@@ -195,6 +198,45 @@ export const labTexts: LabTexts = {
     sent: '发送数',
     perAnswer: '每个响应',
     nothing: '这次运行中没有客户端发出请求。请选择一种负载。',
+  },
+
+  inspector: {
+    title: '详情',
+    empty: '这一项已不在当前运行中。',
+    node: '节点',
+    message: '消息',
+    operation: '操作',
+    client: '客户端',
+    unpin: '取消选择',
+    faults: '注入故障…',
+    incarnation: '启动次数',
+    clock: '时钟',
+    clockTrue: '准确',
+    clockOff: signedMs,
+    unsynced: '未落盘的写入',
+    hints: {
+      incarnation: '这个节点启动过多少次。崩溃后，除了磁盘上的内容，其余全部丢失。',
+      clock: '这个节点的时钟与真实时间相差多少。',
+      unsynced: '磁盘尚未落盘的写入。崩溃时可能丢失。',
+    },
+    timers: '定时器',
+    timerDue: (us) => (us >= 0 ? `${aboutMs(us)}后` : '已到期'),
+    log: '日志',
+    noLog: '日志为空。',
+    view: '完整状态',
+    committed: '已提交',
+    applied: '已应用',
+    sent: '发送',
+    ended: '结束',
+    fate: '去向',
+    why: '为什么会这样',
+    content: '内容',
+    cause: (kind, node, name) => [node, kind, name].filter(Boolean).join(' '),
+    notKept: '这条消息的内容没有保留。',
+    invoked: '发起',
+    outcome: '结果',
+    goTo: (at) => `转到 ${ms(at)}`,
+    viewFailed: (why) => `无法读取状态：${why}`,
   },
 
   time: {

@@ -13,7 +13,7 @@ export const stageZh: typeof stage = {
   linkTo: (name) => `到 ${name} 的链路…`,
   heal: '恢复网络',
   healBetween: (names) => `恢复网络，结束 ${names.join('、')} 所在的分区`,
-  hint: '点击节点可以杀死它，拖出一条线可以制造网络分区。',
+  hint: '点击节点可以制造故障，拖出一条线可以制造网络分区。',
   nobodySeparated: '这条线没有分开任何节点，请把它画在两个节点之间。',
   addNode: '添加节点',
 }

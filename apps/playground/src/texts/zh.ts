@@ -7,7 +7,7 @@ import { outsideZh } from './zh-outside.ts'
 import { picturesZh } from './zh-pictures.ts'
 import { readerZh } from './zh-reader.ts'
 
-const { count, fixed3, upTo1, ms, aboutMs, signedMs } = numbersIn('zh-Hans')
+const { count, fixed3, upTo1, ms, aboutMs } = numbersIn('zh-Hans')
 
 /** The state of a participant that runs. */
 const up = '运行中'
@@ -256,45 +256,6 @@ export const zh: Texts = {
     progress: (steps) => `已运行 ${count.format(steps)} 步`,
   },
 
-  inspector: {
-    title: '详情',
-    empty: '点击节点、消息或操作，查看它的详情。',
-    node: '节点',
-    message: '消息',
-    operation: '操作',
-    client: '客户端',
-    unpin: '取消选择',
-    faults: '注入故障…',
-    incarnation: '启动次数',
-    clock: '时钟',
-    clockTrue: '准确',
-    clockOff: signedMs,
-    unsynced: '未落盘的写入',
-    hints: {
-      incarnation: '这个节点启动过多少次。崩溃后，除了磁盘上的内容，其余全部丢失。',
-      clock: '这个节点的时钟与真实时间相差多少。',
-      unsynced: '磁盘尚未落盘的写入。崩溃时可能丢失。',
-    },
-    timers: '定时器',
-    timerDue: (us) => (us >= 0 ? `${aboutMs(us)}后` : '已到期'),
-    log: '日志',
-    noLog: '日志为空。',
-    view: '完整状态',
-    committed: '已提交',
-    applied: '已应用',
-    sent: '发送',
-    ended: '结束',
-    fate: '去向',
-    why: '为什么会这样',
-    content: '内容',
-    cause: (kind, node, name) => [node, kind, name].filter(Boolean).join(' '),
-    notKept: '这条消息的内容没有保留。',
-    invoked: '发起',
-    outcome: '结果',
-    goTo: (at) => `转到 ${ms(at)}`,
-    viewFailed: (why) => `无法读取状态：${why}`,
-  },
-
   kind: kindsZh,
 
   events: {
@@ -312,7 +273,7 @@ export const zh: Texts = {
     input: '操作',
     empty: '以客户端的身份输入一个操作，然后按回车。',
     pending: '进行中',
-    ok: (us) => `成功，用时 ${aboutMs(us)}`,
+    ok: (us) => `已答复，用时 ${aboutMs(us)}`,
     fail: (us) => `失败，用时 ${aboutMs(us)}`,
     info: '结果未知：可能已执行，也可能没有',
     away: {

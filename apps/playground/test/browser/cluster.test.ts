@@ -88,7 +88,7 @@ describe.skipIf(!findChromium())('the picture of a simulated cluster', () => {
     await page.close()
   })
 
-  test("a link's partition is one line with Heal, and a drawn line replaces it", async () => {
+  test("a link's partition is one line with Heal, and a drawn line adds another", async () => {
     const groups = [['n1'], ['n2', 'n3']]
     const { page, errors } = await open({
       ...raft,
@@ -99,7 +99,7 @@ describe.skipIf(!findChromium())('the picture of a simulated cluster', () => {
       page.locator('[data-cut-off]').evaluateAll((all) => all.map((one) => one.dataset['cutOff']))
     await expect.poll(cutOff).toEqual(['n1'])
     await drawLine(page, 'n2')
-    await expect.poll(cutOff, { timeout: 30_000 }).toEqual([expect.stringMatching(/^n[23]$/)])
+    await expect.poll(cutOff, { timeout: 30_000 }).toHaveLength(2)
     await heal(page)
     await expect.poll(cutOff, { timeout: 30_000 }).toEqual([])
     expect(errors).toEqual([])

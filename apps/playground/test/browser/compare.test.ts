@@ -48,7 +48,6 @@ describe.skipIf(!findChromium())('a comparison', () => {
       page.getByRole('region', { name: side, exact: true }).locator('[data-participant=n1]')
     for (const side of ['A', 'B', 'A']) {
       await node(side).click()
-      await page.getByRole('menuitem', { name: 'More…' }).click()
       for (const name of ['More…', /^Inspect/]) await page.getByRole('menuitem', { name }).click()
       await page.getByRole('heading', { name: `${side} · Node` }).waitFor()
     }

@@ -29,8 +29,9 @@ test.runIf(findChromium() && hasEtcdctl)(
     await clickEachExample(page)
 
     await greetWithEtcdctl(page)
-    await succeeds(page, 'put x 777')
     await openTool(page, 'pictures')
+    await page.getByTestId('tab-logs').click()
+    await succeeds(page, 'put x 777')
     await page.getByRole('cell', { name: 'x=777' }).nth(2).waitFor()
 
     await client.watch('<b>watched')

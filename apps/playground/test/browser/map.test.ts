@@ -61,7 +61,7 @@ describe.skipIf(!findChromium())('a reader with a question', () => {
     'stays in the field when Enter chooses a Chinese character: %o',
     async (mark) => {
       const { page } = await playground.open('?experiment=lock-pause&view=lab')
-      await page.getByTestId('telling').waitFor()
+      await page.getByTestId('sentence').waitFor()
       await page.keyboard.press('Control+k')
       const field = page.getByRole('dialog').getByRole('combobox')
       await field.dispatchEvent('keydown', { key: 'Enter', ...mark })

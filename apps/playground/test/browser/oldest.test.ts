@@ -55,7 +55,7 @@ describe.skipIf(!findChromium())('the page', () => {
       {
         open: async (url) => void (await page.goto(url)),
         evaluate: (expression) => page.evaluate(expression),
-        click: (x, y, button) => page.mouse.click(x, y, { button }),
+        click: (x, y) => page.mouse.click(x, y),
         close: () => page.close(),
       },
       site.url,

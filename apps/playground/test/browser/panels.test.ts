@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { findChromium, Playground } from './browser.ts'
+import { drawn, findChromium, Playground } from './browser.ts'
 import { open, openTool, traceHash, unfold } from './lab.ts'
 import { more } from './stage.ts'
 
@@ -25,6 +25,8 @@ describe.skipIf(!findChromium())("the Lab's panels", () => {
     await spaceTime.click()
     await unfold(page, 'network')
     await page.waitForURL(/tool=events/)
+    // A fold reports its change in a later task.
+    await drawn(page)
     await page.reload()
     expect(await spaceTime.getAttribute('aria-pressed')).toBe('true')
     expect(await page.getByTestId('form').isVisible()).toBe(false)
@@ -75,7 +77,7 @@ describe.skipIf(!findChromium())("the Lab's panels", () => {
   test('take turns in a narrow window, and a command brings up the one that it needs', async () => {
     const { page } = await playground.open(undefined, 768)
     const [form, stage] = [page.getByTestId('form'), page.getByTestId('lab-stage')]
-    await stage.waitFor()
+    await traceHash(page)
     await page.keyboard.press('b')
     await form.waitFor()
     expect(await stage.isVisible()).toBe(false)

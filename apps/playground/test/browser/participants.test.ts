@@ -11,13 +11,13 @@ describe.skipIf(!findChromium())('an area shows its own participants', () => {
 
   afterAll(() => playground.end())
 
-  test('a click kills a service and pauses a client, and the legend explains both', async () => {
+  test('a click kills a service and pauses a generator, and the legend explains them', async () => {
     const { page, errors } = await playground.open('?experiment=ids-lease-lost-in-a-pause&view=lab')
     await act(page, 'lender', 'Kill')
     await participant(page, 'lender', 'down').waitFor()
-    await act(page, 'c1', 'Pause')
-    await act(page, 'c1', 'Resume')
-    await participant(page, 'c1', 'up').waitFor()
+    await act(page, 'n1', 'Pause')
+    await act(page, 'n1', 'Resume')
+    await participant(page, 'n1', 'up').waitFor()
 
     await page.keyboard.press('?')
     const help = page.getByRole('dialog')

@@ -28,6 +28,8 @@ function misplacedIn(page: Page): Promise<readonly (string | null)[]> {
           box.left < 0 || box.right > right || box.top < bar.top || box.bottom > bar.bottom
         const isSqueezed =
           one.tagName === 'BUTTON' &&
+          // The verdict is one line, which opens its whole text.
+          one.closest('.verdict-line') === null &&
           Math.max(one.scrollWidth - box.width, one.scrollHeight - box.height) > 2
         return isOutside || isSqueezed || all.some(overlaps)
       }

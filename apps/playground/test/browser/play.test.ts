@@ -53,6 +53,7 @@ describe.skipIf(!findChromium())(
       expect(await page.getByTestId('follow').count()).toBe(0)
       await act(page, 'n2', 'Kill')
       await sentence.getByText(/there is no quorum. Nothing has succeeded for \d+ s/).waitFor()
+      await page.getByTestId('verdict').getByText('Safe, but blocked').waitFor()
       expect(errors).toEqual([])
     })
   },

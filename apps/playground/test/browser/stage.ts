@@ -3,7 +3,11 @@ import type { Locator, Page } from 'playwright-core'
 
 type Verb = 'Kill' | 'Restart' | 'Pause' | 'Resume' | 'Isolate' | 'Rejoin'
 
-const statusBefore: Partial<Record<Verb, string>> = { Restart: 'down', Resume: 'paused' }
+const statusBefore: Partial<Record<Verb, string>> = {
+  Restart: 'down',
+  Pause: 'up',
+  Resume: 'paused',
+}
 
 /** A participant's button in the first picture that draws it. */
 export function participant(page: Page, id: string, status?: string): Locator {
@@ -11,9 +15,11 @@ export function participant(page: Page, id: string, status?: string): Locator {
   return page.locator(`[data-participant="${id}"]${state}`).first()
 }
 
-/** Clicks a participant, and chooses an action. A repair waits until the picture shows its fault. */
+/** Clicks a participant, and chooses an action. It waits until the picture shows a state in which that is offered. */
 export async function act(page: Page, id: string, verb: Verb): Promise<void> {
   if (verb === 'Rejoin') await page.locator('[data-cut-off]').first().waitFor()
+  if (verb === 'Kill')
+    await page.locator(`[data-participant="${id}"]:not([data-status=down])`).first().waitFor()
   await participant(page, id, statusBefore[verb]).click()
   await page.getByRole('menuitem', { name: new RegExp(`^${verb} `) }).click()
 }

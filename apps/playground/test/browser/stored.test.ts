@@ -182,7 +182,7 @@ describe.skipIf(!findChromium())('a stored lesson', () => {
     await page.locator('.moments span').first().waitFor({ state: 'attached' })
     expect(new URL(page.url()).searchParams.get('at')).toBe('777')
     await page.getByTestId('to-lab').click()
-    await page.getByTestId('telling').filter({ hasText: '777' }).waitFor()
+    await page.locator('.track-scale').filter({ hasText: '777' }).waitFor()
     await page.close()
   })
 })

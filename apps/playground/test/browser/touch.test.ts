@@ -104,9 +104,10 @@ describe.skipIf(!findChromium())('on a touch screen of 390 px', () => {
   ])('the picture and the inspector have room in $width × $height', async (viewport) => {
     const page = await open('experiment=raft-election&view=lab')
     await page.setViewportSize(viewport)
+    await page.getByTestId('analyse').tap()
     await page.getByTestId('space-time').tap()
     await page.getByTestId('verdict').tap()
-    for (const part of ['.lab-top', '.inspector'])
+    for (const part of ['.lab-stage', '.inspector'])
       expect((await page.locator(part).boundingBox())?.height).toBeGreaterThanOrEqual(300)
     await page.close()
   })

@@ -156,9 +156,10 @@ export function setSeed(
   void model.tryEdit({ do: 'set', values: { seed } })
 }
 
-/** Enables or disables a deliberate bug. */
-export function toggleFlaw(model: Model, flaw: string): void {
-  void model.tryEdit({ do: 'flaw', name: flaw })
+/** Enables or disables a deliberate bug. A run that was playing plays again from its start. */
+export async function toggleFlaw(model: Model, flaw: string): Promise<void> {
+  const wasPlaying = model.player.playing()
+  if ((await model.tryEdit({ do: 'flaw', name: flaw })) && wasPlaying) playLoad(model)
 }
 
 /** The title of the run: that of its experiment, or of its lab. */

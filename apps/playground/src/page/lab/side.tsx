@@ -4,7 +4,7 @@ import { createSetting } from '../browser-storage/settings.ts'
 import { StepQuestion } from '../learn/step-question.tsx'
 import { Splitter } from '../parts/splitter.tsx'
 import { SequenceSide } from '../sequence/sequence-side.tsx'
-import { texts } from '../texts.ts'
+import { words } from './form/words.ts'
 import { Console } from './client/console.tsx'
 import type { Comparison } from './compare/comparison.ts'
 import { createViolationCursor } from './design/violation-cursor.ts'
@@ -27,7 +27,7 @@ export function Side(props: { comparison: Comparison; hasCard: boolean }): JSX.E
     <div class="lab-side" style={{ '--side': `${width()}px` }}>
       <Show when={view.isWide()}>
         <Splitter
-          label={texts.inspector.title}
+          label={words.inspector.title}
           edge="left"
           size={width()}
           min={200}

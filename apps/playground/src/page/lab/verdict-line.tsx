@@ -13,6 +13,8 @@ import type { Comparison } from './compare/comparison.ts'
 import type { Editor } from './form/editor.ts'
 import { words } from './form/words.ts'
 import { Lag } from './live/adjustments.tsx'
+import { observationsOf } from './sentence/observations.ts'
+import { serviceOf } from './sentence/service.ts'
 
 const staleWords = textsOf(staleVerdict, staleVerdictZh)
 
@@ -73,10 +75,18 @@ function lineOf(model: Model, editor: Editor): Line {
   const reason = translateReason(model.run(), verdict)
   const notes = [
     stalenessOf(model) === undefined ? reason : staleWords.last(reason),
+    aheadOf(model),
     ...caveatsOf(editor),
     editor.isCurrent() ? basisOf(model, editor) : '',
   ]
   return { is: verdict.is, label, notes: notes.filter((note) => note !== '') }
+}
+
+/** A simulation that goes on has been judged beyond what the user has seen. */
+function aheadOf(model: Model): string {
+  const { extensionLimitMs, scenario } = model.run()?.header ?? {}
+  if (extensionLimitMs === undefined || scenario === undefined) return ''
+  return words.ahead(words.seconds(Math.round(scenario.healMs / 1000)))
 }
 
 /** The verdict of a kept run, and of any other compared run that does not hold. */
@@ -115,6 +125,15 @@ function stalenessOf(model: Model): 'lost' | 'ended' | undefined {
   return connectionOf(model) === 'ready' ? undefined : 'lost'
 }
 
+/** Whether a simulation ends in an outage, or a live run is in one. */
+function isBlocked(model: Model, editor: Editor): boolean {
+  const run = model.run()
+  if (run === undefined || model.recording.judged()?.live?.stage !== 'running')
+    return editor.isCurrent() && editor.figures()?.figures.blocked?.hasEnded === false
+  const { requests } = observationsOf(run)
+  return serviceOf({ requests, at: run.end, changedAt: undefined, faulty: [] }).is === 'blocked'
+}
+
 function labelOf(model: Model, editor: Editor): string {
   const staleness = stalenessOf(model)
   if (staleness !== undefined) return staleWords[staleness]
@@ -123,8 +142,7 @@ function labelOf(model: Model, editor: Editor): string {
   if (is === 'violated')
     return texts.verdict[flawsOf(model).length > 0 ? 'brokenOnPurpose' : 'violated']
   if (stage === 'concluding') return texts.verdict.concluding
-  const isBlocked = editor.isCurrent() && editor.figures()?.figures.blocked?.hasEnded === false
-  if (is === 'holds' && isBlocked) return words.figures.safeButBlocked
+  if (is === 'holds' && isBlocked(model, editor)) return words.figures.safeButBlocked
   if (is !== undefined) return texts.verdict[stage === 'running' && is === 'holds' ? 'soFar' : is]
   const isIdle = model.run() === undefined || model.recording.isAbandoned()
   return texts.verdict[isIdle || model.live.session() !== undefined ? 'none' : 'running']

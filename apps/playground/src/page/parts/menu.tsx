@@ -23,16 +23,17 @@ const doubleTap = { ms: 500, px: 30 } as const
 
 /**
  * A menu may open under the finger, where the second tap of a double tap would choose an item. Not every browser
- * counts taps in `detail`, so time and place decide.
+ * counts taps in `detail` as it does clicks, so time and place decide.
  */
 function doubleTapGuard(at: PositionedMenu): (run: () => void) => (event: MouseEvent) => void {
   const { x, y } = at.openedBy ?? at
   const openedAt = Date.now()
-  return (run) =>
-    ({ clientX, clientY }) => {
-      const isNear = Math.hypot(clientX - x, clientY - y) < doubleTap.px
-      if (!isNear || Date.now() - openedAt >= doubleTap.ms) run()
-    }
+  return (run) => (event) => {
+    const { clientX, clientY } = event
+    const isFirstClick = 'pointerType' in event && event.pointerType === 'mouse' && event.detail < 2
+    const isNear = Math.hypot(clientX - x, clientY - y) < doubleTap.px
+    if (isFirstClick || !isNear || Date.now() - openedAt >= doubleTap.ms) run()
+  }
 }
 
 const arrows: Readonly<Record<string, number>> = {

@@ -33,14 +33,14 @@ const twoFrames = `new Promise((resolve) =>
   requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve, 0, null))))`
 
 /** Clicks an element once it has stopped moving. */
-async function click(tab: Tab, selector: string, button: 'left' | 'right' = 'left'): Promise<void> {
+async function click(tab: Tab, selector: string): Promise<void> {
   const { x, y } = await until(`${selector} to stand still`, async () => {
     const before = await seen(tab, selector)
     await tab.evaluate(twoFrames)
     const after = await seen(tab, selector)
     return before.x === after.x && before.y === after.y ? after : undefined
   })
-  await tab.click(Math.round(x), Math.round(y), button)
+  await tab.click(Math.round(x), Math.round(y))
 }
 
 /** What the grader says about an answer to a challenge. */
@@ -58,8 +58,8 @@ export async function takeJourney(tab: Tab, site: string): Promise<void> {
   await tab.open(`${site}?lang=en&experiment=raft-election&step=3`)
   // The nodes move when the lesson's code arrives beside them.
   await seen(tab, 'body', 'n3 is here')
-  await click(tab, '[data-node=n3][data-role=leader]', 'right')
-  await seen(tab, '[role=menuitem]:first-of-type', 'Kill n3')
+  await click(tab, '[data-node=n3][data-role=leader]')
+  await seen(tab, '[role=menuitem]:first-of-type', 'Kill')
   await click(tab, '[role=menuitem]:first-of-type')
   await seen(tab, '[data-node=n3][data-status=down]')
 
@@ -68,6 +68,7 @@ export async function takeJourney(tab: Tab, site: string): Promise<void> {
   const paused = withFailure(shop, withSettings(shop, shortScenario(shop), parts), 'pause')
   await tab.open(`${site}?lang=zh&view=lab#${encodeLink(paused)}`)
   await seen(tab, '[data-testid=verdict-line][data-verdict=holds]')
+  await click(tab, '[data-testid=setup]')
   await seen(tab, '[data-choice=stock] select')
   // The list of a select is not part of the page, so no click reaches it.
   await tab.evaluate(`(() => {

@@ -4,7 +4,7 @@ export interface Tab {
   /** Evaluates an expression in the page, and waits for it if it is a promise. The result must be JSON. */
   evaluate(expression: string): Promise<unknown>
   /** Clicks at a point of the viewport. */
-  click(x: number, y: number, button: 'left' | 'right'): Promise<void>
+  click(x: number, y: number): Promise<void>
   close(): Promise<void>
 }
 
@@ -12,12 +12,11 @@ export interface Tab {
 export const commandMsMax = 100_000
 
 /** WebDriver's input actions for a click. */
-export function clickAt(x: number, y: number, button: 'left' | 'right'): readonly object[] {
-  const pressed = button === 'left' ? 0 : 2
+export function clickAt(x: number, y: number): readonly object[] {
   const actions = [
     { type: 'pointerMove', x, y },
-    { type: 'pointerDown', button: pressed },
-    { type: 'pointerUp', button: pressed },
+    { type: 'pointerDown', button: 0 },
+    { type: 'pointerUp', button: 0 },
   ]
   return [{ type: 'pointer', id: 'mouse', parameters: { pointerType: 'mouse' }, actions }]
 }

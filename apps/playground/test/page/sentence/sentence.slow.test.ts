@@ -161,6 +161,16 @@ describe('the sentence', () => {
     expect(situation(8500).service.is).toBe('blocked')
   })
 
+  test('does not say that an application held the lock which had expired during its pause', async () => {
+    const lock = labNamed('lock')
+    const pause = { do: 'pause', node: '@holder', at: 3000 } as const
+    const paused = await narrated(scenarioOf(lock, [pause]))
+    const [node] = paused.situation(5000).holders
+    expect(paused.told(5000)).toMatch('was paused while it held the lock')
+    const killed = await narrated(scenarioOf(lock, [pause, { do: 'crash', node, at: 6000 }]))
+    expect(killed.told(7000)).toMatch(/^App \d is down/)
+  })
+
   test('tells of a node that joins, and of one that leaves', async () => {
     const faults = [
       { do: 'add', node: 'n4', at: 3000 },

@@ -15,7 +15,10 @@ const examplesShown = 3
 export function Console(): JSX.Element {
   const { model } = useApp()
   const [problem, setProblem] = createSignal<LocalizedMessage>()
-  createEffect(on(model.experiment, () => setProblem(undefined), { defer: true }))
+  const lab = createMemo(() => labOf(model)?.name)
+  createEffect(
+    on([model.experiment, model.live.session, lab], () => setProblem(undefined), { defer: true }),
+  )
   const examples = createMemo(() => labOf(model)?.consoleExamples ?? [])
   /** Returns whether the line was accepted. */
   const submit = async (text: string): Promise<boolean> => {

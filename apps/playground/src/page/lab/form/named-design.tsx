@@ -1,6 +1,7 @@
 import { designSetting } from '@lockstep/sim/internal'
 import { createMemo, type JSX, Show } from 'solid-js'
 import type { DesignCard } from '../../../session/design-protocol.ts'
+import { useApp } from '../../app/context.ts'
 import { IconButton } from '../../parts/icon-button.tsx'
 import { ChevronLeft, ChevronRight } from '../../parts/icons.tsx'
 import { translate } from '../../texts.ts'
@@ -16,6 +17,12 @@ export function chosenDesign(editor: Editor): DesignCard['named'][number] | unde
 /** The named designs from naive to sound, as a numbered list. */
 export function NamedDesignChoice(props: { editor: Editor }): JSX.Element {
   const { editor } = props
+  const { player } = useApp().model
+  /** A playing sale begins again, because it may be sold out by now. */
+  const choose = (name: string): Promise<boolean> => {
+    if (player.playing()) player.begin(0)
+    return editor.edit({ do: 'set', values: { [designSetting]: name } })
+  }
   const titleOf = (name: string, index: number): readonly [string, string] => [
     name,
     `${index + 1}. ${choiceLabel(editor, designSetting, name)}`,
@@ -33,7 +40,7 @@ export function NamedDesignChoice(props: { editor: Editor }): JSX.Element {
             ...namesOf(editor).map(titleOf),
           ]}
           disabled={['']}
-          commit={(name) => editor.edit({ do: 'set', values: { [designSetting]: name } })}
+          commit={choose}
         />
       </div>
     </Show>

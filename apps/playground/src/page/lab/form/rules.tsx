@@ -112,7 +112,7 @@ function Rule(props: { flaw: Flaw; onToggle: () => void }): JSX.Element {
           checked={isBroken()}
           onChange={() => {
             props.onToggle()
-            toggleFlaw(model, props.flaw.name)
+            void toggleFlaw(model, props.flaw.name)
           }}
         />
         <span>

@@ -2,6 +2,7 @@ import { createMemo, For, type JSX, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
 import type { Run } from '../../run/run.ts'
 import { texts } from '../../texts.ts'
+import { words } from '../form/words.ts'
 
 const causesMax = 12
 
@@ -16,11 +17,11 @@ export function Causes(props: { row: number }): JSX.Element {
     const trace = model.run()?.trace
     const kind = trace?.kind[row]
     if (trace === undefined || kind === undefined) return ''
-    return texts.inspector.cause(texts.kind[kind], trace.node[row] ?? '', trace.name[row] ?? '')
+    return words.inspector.cause(texts.kind[kind], trace.node[row] ?? '', trace.name[row] ?? '')
   }
   return (
     <Show when={rows().length > 0}>
-      <h3>{texts.inspector.why}</h3>
+      <h3>{words.inspector.why}</h3>
       <ol class="causes">
         <For each={rows()}>
           {(row) => (

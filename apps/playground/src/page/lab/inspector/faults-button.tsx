@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/process'
 import { createSignal, type JSX, Show } from 'solid-js'
 import { Popover } from '../../stage/controls.ts'
 import type { Anchor } from '../../stage/beside.ts'
-import { texts } from '../../texts.ts'
+import { words } from '../form/words.ts'
 
 /** Offers the actions that a participant has in the pictures, also for a client that none of them draws. */
 export function FaultsButton(props: { id: NodeId }): JSX.Element {
@@ -15,7 +15,7 @@ export function FaultsButton(props: { id: NodeId }): JSX.Element {
         aria-haspopup="menu"
         onClick={({ currentTarget }) => setAnchor({ id: props.id, element: currentTarget })}
       >
-        {texts.inspector.faults}
+        {words.inspector.faults}
       </button>
       <Show when={anchor()} keyed>
         {(shown) => <Popover anchor={shown} close={() => setAnchor(undefined)} />}

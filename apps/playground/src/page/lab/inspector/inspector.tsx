@@ -5,6 +5,7 @@ import type { Selection } from '../../app/selection.ts'
 import { IconButton } from '../../parts/icon-button.tsx'
 import { X } from '../../parts/icons.tsx'
 import { texts } from '../../texts.ts'
+import { words } from '../form/words.ts'
 import type { Editor } from '../form/editor.ts'
 import { MessageInspector } from './message-inspector.tsx'
 import { NodeInspector } from './node-inspector.tsx'
@@ -22,17 +23,17 @@ export function Inspector(props: { of: string | undefined; editor: Editor }): JS
   }
   const title = (): string => {
     const kind = model.selection()?.kind ?? 'verdict'
-    return kind === 'verdict' ? texts.verdict.title : texts.inspector[kind]
+    return kind === 'verdict' ? texts.verdict.title : words.inspector[kind]
   }
   return (
     <section
       id={focusIds.inspector}
       class="inspector panel-part"
-      aria-label={texts.inspector.title}
+      aria-label={words.inspector.title}
     >
       <div class="part-head">
         <h2>{[props.of, title()].filter(Boolean).join(' · ')}</h2>
-        <IconButton label={texts.inspector.unpin} onClick={() => model.select(undefined)}>
+        <IconButton label={words.inspector.unpin} onClick={() => model.select(undefined)}>
           <X size={16} />
         </IconButton>
       </div>

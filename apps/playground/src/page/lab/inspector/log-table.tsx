@@ -4,7 +4,7 @@ import { useApp } from '../../app/context.ts'
 import { VirtualList } from '../../parts/virtual-list.tsx'
 import { translateEpoch, translateLabel } from '../../translate-run.ts'
 import { epochVariable } from '../../stage/canvas-theme.ts'
-import { texts } from '../../texts.ts'
+import { words } from '../form/words.ts'
 
 const rowHeight = 22
 const rowsShown = 10
@@ -20,11 +20,11 @@ export function LogTable(props: {
   const commit = (): number => props.log?.commit ?? 0
   const active = createMemo(() => props.rows.findLastIndex(({ index }) => index <= commit()))
   const stateOf = ({ index }: LogRow): string => {
-    if (index <= (props.log?.applied ?? 0)) return texts.inspector.applied
-    return index <= commit() ? texts.inspector.committed : ''
+    if (index <= (props.log?.applied ?? 0)) return words.inspector.applied
+    return index <= commit() ? words.inspector.committed : ''
   }
   return (
-    <Show when={props.rows.length > 0} fallback={<p class="empty">{texts.inspector.noLog}</p>}>
+    <Show when={props.rows.length > 0} fallback={<p class="empty">{words.inspector.noLog}</p>}>
       <div
         class="log-table"
         style={{ height: `${Math.min(rowsShown, props.rows.length) * rowHeight + 2}px` }}
@@ -32,7 +32,7 @@ export function LogTable(props: {
         <VirtualList
           items={props.rows}
           rowHeight={rowHeight}
-          label={texts.inspector.log}
+          label={words.inspector.log}
           active={active()}
         >
           {(row) => (

@@ -1,6 +1,7 @@
 import { createMemo, createResource, type JSX, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
 import { texts } from '../../texts.ts'
+import { words } from '../form/words.ts'
 import { participantName } from '../../translate-run.ts'
 import { Causes } from './causes.tsx'
 import { TimeLink } from './operation-inspector.tsx'
@@ -21,7 +22,7 @@ export function MessageInspector(props: { row: number }): JSX.Element {
     },
   )
   return (
-    <Show when={flight()} fallback={<p class="empty">{texts.inspector.empty}</p>}>
+    <Show when={flight()} fallback={<p class="empty">{words.inspector.empty}</p>}>
       {(it) => (
         <>
           <p class="lead">
@@ -29,24 +30,24 @@ export function MessageInspector(props: { row: number }): JSX.Element {
             <span class="meta">{texts.tip.link(nameOf(it().from), nameOf(it().to))}</span>
           </p>
           <dl class="facts">
-            <dt>{texts.inspector.sent}</dt>
+            <dt>{words.inspector.sent}</dt>
             <dd>
               <TimeLink at={it().sentAt} />
             </dd>
             <Show when={Number.isFinite(it().endAt)}>
-              <dt>{texts.inspector.ended}</dt>
+              <dt>{words.inspector.ended}</dt>
               <dd>
                 <TimeLink at={it().endAt} />
               </dd>
             </Show>
-            <dt>{texts.inspector.fate}</dt>
+            <dt>{words.inspector.fate}</dt>
             <dd>{texts.fate[it().fate]}</dd>
           </dl>
-          <h3>{texts.inspector.content}</h3>
+          <h3>{words.inspector.content}</h3>
           <Show
             when={content() !== undefined}
             fallback={
-              <p class="empty">{content.loading ? texts.loading : texts.inspector.notKept}</p>
+              <p class="empty">{content.loading ? texts.loading : words.inspector.notKept}</p>
             }
           >
             <pre class="plain">{JSON.stringify(content(), undefined, 2)}</pre>

@@ -6,6 +6,7 @@ import { createNodeViews } from '../../app/node-views.ts'
 import type { Run } from '../../run/run.ts'
 import { appearanceAt } from '../../stage/appearance.ts'
 import { translateName, texts } from '../../texts.ts'
+import { words } from '../form/words.ts'
 import { FaultsButton } from './faults-button.tsx'
 import { LogTable } from './log-table.tsx'
 
@@ -33,33 +34,33 @@ export function NodeInspector(props: { id: NodeId }): JSX.Element {
       </p>
       <FaultsButton id={props.id} />
       <Show when={views.problem()}>
-        {(why) => <p class="problem">{texts.inspector.viewFailed(why())}</p>}
+        {(why) => <p class="problem">{words.inspector.viewFailed(why())}</p>}
       </Show>
       <Show when={node()}>
         {(it) => (
           <>
             <dl class="facts">
-              <dt title={texts.inspector.hints.incarnation}>{texts.inspector.incarnation}</dt>
+              <dt title={words.inspector.hints.incarnation}>{words.inspector.incarnation}</dt>
               <dd>{texts.count(it().incarnation)}</dd>
-              <dt title={texts.inspector.hints.clock}>{texts.inspector.clock}</dt>
+              <dt title={words.inspector.hints.clock}>{words.inspector.clock}</dt>
               <dd>
                 {it().clockOffsetMs === 0
-                  ? texts.inspector.clockTrue
-                  : texts.inspector.clockOff(it().clockOffsetMs * 1000)}
+                  ? words.inspector.clockTrue
+                  : words.inspector.clockOff(it().clockOffsetMs * 1000)}
               </dd>
-              <dt title={texts.inspector.hints.unsynced}>{texts.inspector.unsynced}</dt>
+              <dt title={words.inspector.hints.unsynced}>{words.inspector.unsynced}</dt>
               <dd>{texts.count(it().unsynced)}</dd>
             </dl>
             <Timers node={it()} />
             <Show when={it().state !== 'down'}>
-              <h3>{texts.inspector.log}</h3>
+              <h3>{words.inspector.log}</h3>
               <LogTable
                 rows={it().log}
                 log={appearance()?.summary?.log}
                 epoch={epochWordAt(model.run(), props.id)}
               />
               <details class="state">
-                <summary>{texts.inspector.view}</summary>
+                <summary>{words.inspector.view}</summary>
                 <pre class="plain">{JSON.stringify(it().view, undefined, 2)}</pre>
               </details>
             </Show>
@@ -74,13 +75,13 @@ function Timers(props: { node: NodeView }): JSX.Element {
   const { model } = useApp()
   return (
     <Show when={props.node.timers.length > 0}>
-      <h3>{texts.inspector.timers}</h3>
+      <h3>{words.inspector.timers}</h3>
       <dl class="facts">
         <For each={props.node.timers}>
           {(timer) => (
             <>
               <dt>{translateName('timer', timer.name)}</dt>
-              <dd>{texts.inspector.timerDue(timer.dueAt - model.player.shown().at)}</dd>
+              <dd>{words.inspector.timerDue(timer.dueAt - model.player.shown().at)}</dd>
             </>
           )}
         </For>

@@ -4,6 +4,7 @@ import type { OperationCard } from '../../../session/protocol.ts'
 import { useApp } from '../../app/context.ts'
 import { findingsIn } from '../../app/findings.ts'
 import { texts } from '../../texts.ts'
+import { words } from '../form/words.ts'
 import type { Run } from '../../run/run.ts'
 import { Causes } from './causes.tsx'
 import { FaultsButton } from './faults-button.tsx'
@@ -20,30 +21,30 @@ export function OperationInspector(props: { id: number }): JSX.Element {
     ].find(({ id }) => id === props.id),
   )
   return (
-    <Show when={operation()} fallback={<p class="empty">{texts.inspector.empty}</p>}>
+    <Show when={operation()} fallback={<p class="empty">{words.inspector.empty}</p>}>
       {(it) => (
         <>
           <p class="lead">
             <code>{translateOperation(model.run(), it())}</code>
           </p>
           <dl class="facts">
-            <dt>{texts.inspector.client}</dt>
+            <dt>{words.inspector.client}</dt>
             <dd>{participantName(model.run(), it().client)}</dd>
-            <dt>{texts.inspector.invoked}</dt>
+            <dt>{words.inspector.invoked}</dt>
             <dd>
               <TimeLink at={it().invokedAt} />
             </dd>
             <Show when={it().endedAt}>
               {(at) => (
                 <>
-                  <dt>{texts.inspector.ended}</dt>
+                  <dt>{words.inspector.ended}</dt>
                   <dd>
                     <TimeLink at={at()} />
                   </dd>
                 </>
               )}
             </Show>
-            <dt>{texts.inspector.outcome}</dt>
+            <dt>{words.inspector.outcome}</dt>
             <dd>{outcomeOf(it())}</dd>
           </dl>
           <Contradictions id={props.id} />
@@ -144,7 +145,7 @@ export function TimeLink(props: { at: number }): JSX.Element {
     <button
       type="button"
       class="link"
-      title={texts.inspector.goTo(props.at)}
+      title={words.inspector.goTo(props.at)}
       onClick={() => {
         model.player.pause()
         model.player.seek(props.at)

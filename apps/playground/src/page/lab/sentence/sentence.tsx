@@ -21,7 +21,11 @@ export function Sentence(): JSX.Element {
   })
   const situation = createMemo(() => {
     const run = model.run()
-    return run && situationAt(run, shown(), violations().findings)
+    if (run === undefined) return undefined
+    const { row, at } = shown()
+    // The rows of a rerun may not have reached the cursor yet, and their absence is no outage.
+    const known = run.header.world === 'live' ? at : Math.min(at, run.end)
+    return situationAt(run, { row, at: known }, violations().findings)
   })
   const text = createMemo((): string => {
     const traced = model.traced()

@@ -1,4 +1,4 @@
-import type { NodeId } from '@lockstep/process'
+import type { NodeId, TraceKind } from '@lockstep/process'
 import type { Finding } from '../../run/findings.ts'
 import type { Run } from '../../run/run.ts'
 import { type Condition, faultsInForce, lastChange } from './conditions.ts'
@@ -27,6 +27,8 @@ export interface Situation {
   readonly violation: Finding | undefined
 }
 
+const stops: ReadonlySet<TraceKind> = new Set<TraceKind>(['crash', 'start', 'pause', 'resume'])
+
 /** The situation after a row, at a time before the next one. It uses no later row. */
 export function situationAt(
   run: Run,
@@ -54,6 +56,13 @@ export function situationAt(
   const away = faults
     .filter(({ is }) => is === 'down' || is === 'paused' || is === 'isolated' || is === 'cut-off')
     .flatMap(({ nodes }) => nodes)
+  // An application that was paused before its last fault may only believe that it holds the lock.
+  const wasWell = (id: NodeId): boolean => {
+    const [latest, before] = rows
+      .filter(({ node, kind }) => node === id && stops.has(kind))
+      .reverse()
+    return latest?.isRepair !== false || before?.isRepair !== false
+  }
   const lastFaultAt = rows.findLast(({ isRepair }) => !isRepair)?.at ?? 0
   return {
     at,
@@ -61,7 +70,7 @@ export function situationAt(
     isStarting: last === undefined && servers.some((id) => run.statusAt(id, row) !== 'up'),
     change,
     faults,
-    holders: away.filter((id) => run.summaries.after(id, row)?.role === 'selling'),
+    holders: away.filter((id) => run.summaries.after(id, row)?.role === 'selling' && wasWell(id)),
     leadership,
     succession: succession && {
       ...succession,

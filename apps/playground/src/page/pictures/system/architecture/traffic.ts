@@ -70,7 +70,9 @@ export function drawnMessages(
 ): readonly DrawnMessage[] {
   // A power of two keeps the slots in place while the pace varies a little.
   const leastUs = 2 ** Math.ceil(Math.log2(1.5 * run.flightUsAt(at)))
-  const slotUs = leastUs / (messagesMax - 1)
+  // A live run cannot slow down, so two drawn messages could look concurrent although they were not.
+  const most = run.header.world === 'live' ? 1 : messagesMax
+  const slotUs = leastUs / Math.max(1, most - 1)
   const firsts = new Map<number, Flight>()
   run.flights.between(run.rowAt(at - leastUs - slotUs), row + 1, (flight) => {
     const [from, to] = [cards.get(flight.from), cards.get(flight.to)]
@@ -84,5 +86,5 @@ export function drawnMessages(
     return { flight, slot, progress: (at - flight.sentAt) / Math.max(leastUs, tookUs) }
   })
     .filter(({ progress }) => progress < 1)
-    .slice(-messagesMax)
+    .slice(-most)
 }
