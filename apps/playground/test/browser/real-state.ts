@@ -15,6 +15,8 @@ export interface RealState {
 
 /** Pauses the page, and replays the scenario of its address up to its moment. */
 export async function simulatedState(page: Page): Promise<RealState> {
+  // The address drops the moment of the last pause with a delay.
+  await page.waitForURL(({ searchParams }) => !searchParams.has('at'))
   await page.getByTestId('play-button').getByText('Pause').click()
   await page.waitForURL(({ searchParams }) => searchParams.has('at'))
   const { hash, searchParams } = new URL(page.url())
