@@ -40,8 +40,8 @@ function switchWorld(app: App): void {
   else if (run?.notLive !== undefined) model.notices.show(translate(run.notLive, 'reason.notLive'))
   else if (run !== undefined) {
     const experiment = model.experiment()?.id
-    const { faults = [], hand = [] } = run.scenario
-    const hasActions = Array.isArray(faults) && faults.length + hand.length > 0
+    const { faults, hand = [] } = run.scenario
+    const hasActions = hand.length > 0 || (Array.isArray(faults) && faults.length > 0)
     if (hasActions && experiment === undefined) model.notices.show(words.worlds.repeats)
     void goLive(app, { scenario: run.scenario, ...(experiment !== undefined && { experiment }) })
   }

@@ -60,7 +60,7 @@ export function situationAt(
   const wasWell = (id: NodeId): boolean => {
     const [latest, before] = rows
       .filter(({ node, kind }) => node === id && stops.has(kind))
-      .reverse()
+      .toReversed()
     return latest?.isRepair !== false || before?.isRepair !== false
   }
   const lastFaultAt = rows.findLast(({ isRepair }) => !isRepair)?.at ?? 0
