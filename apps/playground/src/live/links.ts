@@ -74,18 +74,23 @@ export class LiveLinks {
 
   /** Brings every link into the state that the faults give it, also those of a participant that has joined. */
   async update(): Promise<void> {
-    const { cluster, clients } = this.#options
+    const { cluster, clients, feed } = this.#options
+    // The page takes the rows of one instant for one fault.
+    const at = feed.startedAt + feed.now()
     const servers = cluster.nodes
     const changes = servers.flatMap((server) => [
-      ...servers.flatMap((other) => (other === server ? [] : this.#change(server, other))),
-      ...clients.ids.flatMap((id) => [...this.#change(server, id), ...this.#change(id, server)]),
+      ...servers.flatMap((other) => (other === server ? [] : this.#change(server, other, at))),
+      ...clients.ids.flatMap((id) => [
+        ...this.#change(server, id, at),
+        ...this.#change(id, server, at),
+      ]),
     ])
     // A node that dies meanwhile gets the changes when it restarts.
     await Promise.allSettled(changes.map((change) => cluster.apply(change)))
   }
 
   /** Records the changes of one link, and returns the faults that make them. */
-  #change(from: NodeId, to: NodeId): readonly Fault[] {
+  #change(from: NodeId, to: NodeId, at: number): readonly Fault[] {
     const key = `${from}>${to}`
     const before = this.#states.get(key) ?? healthy
     const hasOwnLoss = this.#options.sites.linkOf(from, to)?.loss !== undefined
@@ -100,7 +105,7 @@ export class LiveLinks {
     if (share !== before.lossShare) changes.push({ do: 'lose', from, to, share })
     const values = { cut: 0, mend: 0, slow: by * 1000, lose: share }
     for (const { do: kind } of changes)
-      this.#options.feed.record({ kind, node: from, peer: to, value: values[kind] })
+      this.#options.feed.record({ at, kind, node: from, peer: to, value: values[kind] })
     return changes
   }
 

@@ -53,6 +53,8 @@ export async function play(playground: Playground, lab: string, world: World): P
   await sentence.getByText(/isolated|cuts? off/).waitFor()
   await expectTruth(page, world, {}, side)
   expect(await page.locator('[data-cut-off] path').count()).toBe(1)
+  // One band for the partition, and none for each of its links.
+  expect(await page.getByTestId('band').last().innerText()).toMatch(/isolated| \| /)
   await heal(page)
   await sentence.filter({ hasNotText: anyFault }).getByText('links are repaired').waitFor()
   await expectTruth(page, world, {}, [])

@@ -103,6 +103,23 @@ describe('the track', () => {
     ])
     expect(bandsAt(1.1 * second)).toEqual([['n4 down', 1_000, 1_100, 0]])
   })
+
+  test('has one band for all the links that a fault slows', async () => {
+    const scenario = {
+      ...newExperiment(labNamed('raft')),
+      sites: { east: ['n1'], west: ['n2', 'n3'] },
+      healMs: 3_000,
+      faults: [
+        { do: 'slow', from: 'n2', to: 'n3', by: 5, at: 500, for: 100 },
+        { do: 'slow', from: 'site:east', to: 'site:west', by: 5, at: 1_000, for: 100 },
+      ],
+    }
+    const { run } = await played(scenario)
+    expect(faultBands(run, 2 * second).map(({ name }) => name)).toEqual([
+      'n2 → n3 slow',
+      expect.stringMatching(/^\d+ links slow$/),
+    ])
+  })
 })
 
 test('a run is extended before the cursor reaches the end of its load, until a limit', () => {

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type RunHeader, Run } from '../../src/page/run/run.ts'
 import { roleSpans } from '../../src/page/run/roles.ts'
-import { cutSpans } from '../../src/page/run/spans.ts'
+import { linkSpans } from '../../src/page/run/spans.ts'
 import type { SummaryChange } from '../../src/session/protocol.ts'
 import { columns, type Row, traces } from './rows.ts'
 
@@ -160,7 +160,9 @@ describe('the spans of a run', () => {
       { kind: 'mend', node: 'n1', peer: 'n2', at: 30, step: 3 },
       { kind: 'mend', node: 'n2', peer: 'n1', at: 40, step: 4 },
     ])
-    expect(cutSpans(run).map(({ from, to, level, value }) => [from, to, level, value])).toEqual([
+    expect(
+      linkSpans(run, ['cut']).map(({ from, to, level, value }) => [from, to, level, value]),
+    ).toEqual([
       [
         10,
         40,

@@ -24,18 +24,19 @@ export function spans<T>(
   })
 }
 
-/** Links that were cut or held in one step, until the last of them works again. */
-export interface CutSpan extends Span<readonly (readonly [from: NodeId, to: NodeId])[]> {
+/** The links that one fault hit, until the last of them works again. */
+export interface LinkSpan extends Span<readonly (readonly [from: NodeId, to: NodeId])[]> {
   readonly row: number
-  readonly fault: 'cut' | 'held'
+  readonly fault: 'cut' | 'held' | 'slow' | 'lose'
   /** 0, or higher where spans of a lower level overlap it. */
   readonly level: number
 }
 
-/** The spans of cut and of held links. All links that one fault hit share a span. */
-export function cutSpans(run: Run): readonly CutSpan[] {
+/** The spans of some kinds of link faults. */
+export function linkSpans(run: Run, faults: readonly LinkSpan['fault'][]): readonly LinkSpan[] {
   const ends: number[] = []
-  return [...linkGroups(run, 'cut'), ...linkGroups(run, 'held')]
+  return faults
+    .flatMap((fault) => [...linkGroups(run, fault)])
     .sort((a, b) => a.row - b.row)
     .map(({ row, fault, links, to }) => {
       const from = run.trace.at[row] ?? 0
@@ -47,29 +48,31 @@ export function cutSpans(run: Run): readonly CutSpan[] {
 }
 
 interface LinkGroup {
-  readonly fault: CutSpan['fault']
+  readonly fault: LinkSpan['fault']
   readonly links: [NodeId, NodeId][]
   row: number
   to: number
 }
 
-function linkGroups(run: Run, fault: CutSpan['fault']): Iterable<LinkGroup> {
-  const byStep = new Map<number, LinkGroup>()
+function linkGroups(run: Run, fault: LinkSpan['fault']): Iterable<LinkGroup> {
+  // In a live run each row is a step, and the rows of one fault share their time.
+  const starts = run.header.world === 'live' ? run.trace.at : run.trace.step
+  const byStart = new Map<number, LinkGroup>()
   for (const [key, changes] of run.states.links.all) {
     const [from = '', to = ''] = key.split('>')
     changes.values.forEach((link, i) => {
-      if (!link[fault] || changes.values[i - 1]?.[fault] === true) return
+      if (!link[fault] || changes.values[i - 1]?.[fault]) return
       const row = changes.rows[i] ?? 0
       const healed = changes.values.findIndex((later, j) => j > i && !later[fault])
       const until =
         healed < 0 ? Number.POSITIVE_INFINITY : (run.trace.at[changes.rows[healed] ?? 0] ?? 0)
-      const step = run.trace.step[row] ?? row
-      const group = byStep.get(step) ?? { row, fault, links: [], to: 0 }
-      byStep.set(step, group)
+      const start = starts[row] ?? row
+      const group = byStart.get(start) ?? { row, fault, links: [], to: 0 }
+      byStart.set(start, group)
       group.links.push([from, to])
       group.row = Math.min(group.row, row)
       group.to = Math.max(group.to, until)
     })
   }
-  return byStep.values()
+  return byStart.values()
 }

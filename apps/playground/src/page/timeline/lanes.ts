@@ -3,14 +3,14 @@ import { texts } from '../texts.ts'
 import type { Finding } from '../run/findings.ts'
 import type { Run } from '../run/run.ts'
 import { roleSpans, type Role } from '../run/roles.ts'
-import { type CutSpan, cutSpans, type Span, spans } from '../run/spans.ts'
+import { type LinkSpan, linkSpans, type Span, spans } from '../run/spans.ts'
 import { participantName } from '../translate-run.ts'
 
 /** The timeline's content other than messages, computed once per change of the run. */
 export interface TimelineContent {
   readonly lanes: readonly { readonly id: NodeId; readonly roles: readonly Span<Role>[] }[]
   readonly phases: readonly Span<string>[]
-  readonly cuts: readonly CutSpan[]
+  readonly cuts: readonly LinkSpan[]
   readonly marks: readonly number[]
   readonly violations: readonly number[]
   /** The clients that did something. */
@@ -25,7 +25,7 @@ export function contentOf(run: Run, findings: readonly Finding[]): TimelineConte
   return {
     lanes: run.everyNode.map((id) => ({ id, roles: roleSpans(run, id) })),
     phases: spans(run, run.states.phases.all.get('phase')),
-    cuts: cutSpans(run),
+    cuts: linkSpans(run, ['cut', 'held']),
     marks: run.marks.map(time),
     violations: [...run.violations, ...findings.map(({ row }) => row)].map(time),
     clients: clientsOf(run),

@@ -206,7 +206,7 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
         await page
           .getByTestId('fault')
           .nth(count - 1)
-          .getByText('6 s – 6.01 s')
+          .getByText(/\d s – [\d.]+ s/)
           .waitFor()
       }
       expect(await page.getByTestId('fault').allInnerTexts()).toEqual([

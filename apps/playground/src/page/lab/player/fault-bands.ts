@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/process'
 import type { ChangesByKey } from '../../run/changes.ts'
 import type { Run } from '../../run/run.ts'
-import { type CutSpan, cutSpans, type Span, spans } from '../../run/spans.ts'
+import { type LinkSpan, linkSpans, type Span, spans } from '../../run/spans.ts'
 import { participantName } from '../../translate-run.ts'
 import { words } from '../form/words.ts'
 import type { TimeRange } from './throughput.ts'
@@ -32,10 +32,9 @@ export function faultBands(run: Run, present: number): readonly FaultBand[] {
 }
 
 function namedSpans(run: Run): Span<string>[] {
-  const { statuses, stalls, throttles, offsets, links } = run.states
+  const { statuses, stalls, throttles, offsets } = run.states
   const { bands } = words.track
   const name = (id: NodeId): string => participantName(run, id)
-  const linkName = (key: string): string => key.split('>').map(name).join(' → ')
   const named = <T>(
     changes: ChangesByKey<string, T>,
     nameOf: (key: string, span: Span<T>) => string | false,
@@ -53,21 +52,23 @@ function namedSpans(run: Run): Span<string>[] {
     ...named(stalls, (id, { value }) => value > 0 && bands.slowDisk(name(id))),
     ...named(throttles, (id, { value }) => value > 0 && bands.slow(name(id))),
     ...named(offsets, (id, { from, value }) => from > 0 && value !== 0 && bands.clock(name(id))),
-    ...named(links, (key, { value }) => value.slow > 0 && bands.slow(linkName(key))),
-    ...named(links, (key, { value }) => value.lose > 0 && bands.lossy(linkName(key))),
-    ...cutSpans(run).map((span) => ({ ...span, value: cutName(run, span) })),
+    ...linkSpans(run, ['cut', 'held', 'slow', 'lose']).map((span) => ({
+      ...span,
+      value: linksName(run, span),
+    })),
   ]
 }
 
-/** 'n1 isolated', the sides of a partition, or the link. */
-function cutName(run: Run, { row, fault, value: links }: CutSpan): string {
+/** 'n1 isolated', the sides of a partition, or the links. */
+function linksName(run: Run, { row, fault, value: links }: LinkSpan): string {
   const { bands } = words.track
   const names = (ids: readonly NodeId[]): string =>
     words.list(ids.map((id) => participantName(run, id)))
   const servers = run.nodesAt(row)
   const [from = '', to = ''] = links[0] ?? []
-  if (links.length <= 2)
+  if (links.every((link) => link.includes(from) && link.includes(to)))
     return bands[fault](`${names([from])} ${links.length === 1 ? '→' : '↔'} ${names([to])}`)
+  if (fault !== 'cut') return bands[fault](bands.links(links.length))
   const isolated = servers.find((id) => links.every((link) => link.includes(id)))
   if (isolated !== undefined) return bands.isolated(names([isolated]))
   const isCut = (one: NodeId, other: NodeId): boolean =>
