@@ -103,6 +103,16 @@ describe('the track', () => {
     ])
     expect(bandsAt(1.1 * second)).toEqual([['n4 down', 1_000, 1_100, 0]])
   })
+
+  test('names the latest faults if there are too many', async () => {
+    const times = Array.from({ length: 40 }, (_, index) => 1_000 + 20 * index)
+    const pauses = times.map((at) => ({ do: 'pause', node: 'n1', at, for: 10 }))
+    const starts = faultBands(await runOf('raft', 4_000, pauses), 3 * second).map(
+      ({ from }) => from / 1000,
+    )
+    expect(starts.length).toBeLessThan(times.length)
+    expect(starts.at(-1)).toBe(times.at(-1))
+  })
 })
 
 test('a run is extended before the cursor reaches the end of its load, until a limit', () => {

@@ -70,3 +70,15 @@ test.for<[string, readonly Fault[]]>([
     expect(run.statusAt('n5', row)).toBe(expected.run.statusAt('n5', expected.row))
   }
 })
+
+test.for<Fault>([
+  { do: 'lose', from: 'n4', to: 'n5', share: 0.5 },
+  { do: 'slow', from: 'n4', to: 'n5', by: 5 },
+  { do: 'hold', from: 'n4', to: 'n5' },
+])('Heal leaves another faulty link as it is: %j', async (other) => {
+  const broken = await after(other, split)
+  const repairs = repairsOf(broken.run, broken.row, ['n1', 'n2'])
+  const { run, row, cuts } = await after(other, split, ...repairs)
+  expect(cuts).toEqual([])
+  expect(run.states.link('n4', 'n5', row)).toEqual(broken.run.states.link('n4', 'n5', broken.row))
+})
