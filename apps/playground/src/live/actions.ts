@@ -45,10 +45,12 @@ export class LiveActions {
     return { type: 'done', request: asked.request, ...message }
   }
 
-  #carryOut(asked: ActionRequest, by: NodeId): Promise<WordedFact> {
-    if (asked.type === 'fault') return this.#fault(asked.fault, by)
+  async #carryOut(asked: ActionRequest, by: NodeId): Promise<WordedFact> {
     if (asked.type === 'operate') return this.#operate(asked.line, by)
-    return this.#changeMembers(asked.change, by)
+    if (asked.type === 'members') return this.#changeMembers(asked.change, by)
+    const first = await this.#fault(asked.fault, by)
+    for (const fault of asked.more ?? []) await this.#fault(fault, by)
+    return first
   }
 
   async #fault(fault: Fault, by: NodeId): Promise<WordedFact> {

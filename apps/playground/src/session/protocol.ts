@@ -78,7 +78,14 @@ export type ToSession =
   /** Runs a traced experiment. It replaces the current run. */
   | { readonly type: 'trace'; readonly request: number; readonly experiment: string }
   /** Injects a fault at a time in microseconds. It lasts until the user ends it. A live cluster applies it at once. */
-  | { readonly type: 'fault'; readonly request: number; readonly at: number; readonly fault: Fault }
+  | {
+      readonly type: 'fault'
+      readonly request: number
+      readonly at: number
+      readonly fault: Fault
+      /** The other faults of the same action. All of them are one edit. */
+      readonly more?: readonly Fault[]
+    }
   /** Runs an operation of the user's client, as typed into the console. */
   | {
       readonly type: 'operate'

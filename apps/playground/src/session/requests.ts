@@ -198,7 +198,13 @@ const schema = v.variant('type', [
     endMs: at,
     by: v.exactOptional(name),
   }),
-  v.strictObject({ type: v.literal('fault'), request, at, fault: faultSchema }),
+  v.strictObject({
+    type: v.literal('fault'),
+    request,
+    at,
+    fault: faultSchema,
+    more: v.exactOptional(v.pipe(v.array(faultSchema), v.maxLength(4096))),
+  }),
   v.strictObject({
     type: v.literal('operate'),
     request,

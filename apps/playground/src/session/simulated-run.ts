@@ -72,11 +72,8 @@ export class SimulatedRun implements Run {
       case 'extend':
         this.#extendedMs = request.untilMs
         return this.#replaceBy(this.#simulate(this.#extended(this.#scenario), request, []))
-      case 'fault': {
-        this.#checkParticipants(request.fault)
-        const fault = { ...request.fault, at: justAfter(request.at), lasts: true }
-        return this.#edit(request, this.#checked({ do: 'fault', fault }))
-      }
+      case 'fault':
+        return this.#inject(request)
       case 'form':
         return this.#send({
           type: 'form',
@@ -119,13 +116,26 @@ export class SimulatedRun implements Run {
     return this.#simulation.scenario
   }
 
-  #checked(edit: Edit): Adjusted {
+  #inject(request: RunRequest & { readonly type: 'fault' }): Promise<void> {
+    const at = justAfter(request.at)
+    let scenario = this.#scenario
+    for (const fault of [request.fault, ...(request.more ?? [])]) {
+      this.#checkParticipants(fault)
+      scenario = this.#checked(
+        { do: 'fault', fault: { ...fault, at, lasts: true } },
+        scenario,
+      ).scenario
+    }
+    return this.#edit(request, { scenario, adjustments: [] })
+  }
+
+  #checked(edit: Edit, before = this.#scenario): Adjusted {
     try {
-      const { scenario, adjustments } = edited(this.#lab, this.#scenario, edit)
-      return { scenario: checkEdit(this.#lab, this.#scenario, scenario), adjustments }
+      const { scenario, adjustments } = edited(this.#lab, before, edit)
+      return { scenario: checkEdit(this.#lab, before, scenario), adjustments }
     } catch (error) {
       const values = edit.do === 'set' ? edit.values : {}
-      return refuseEdit(inFormWords(error, this.#lab, this.#scenario, values), givesFaults(edit))
+      return refuseEdit(inFormWords(error, this.#lab, before, values), givesFaults(edit))
     }
   }
 

@@ -217,3 +217,16 @@ test.each(['lock', 'tx', 'idgen'])(
     expect(figuresOf(lab, await run(lab, scenario)).longestOutage.ms).toBeLessThan(1000)
   },
 )
+
+test('the faults of one action are one edit, and a wrong one refuses them all', async () => {
+  const page = new Page()
+  await page.run({ type: 'open', scenario: blankScenario(labNamed('raft')) })
+  const cut = (to: string) => ({ do: 'cut', from: 'n1', to }) as const
+  const action = { type: 'fault', at: 3_000_000, fault: cut('n2') } as const
+  expect((await page.run({ ...action, more: [cut('n9')] })).type).toBe('refused')
+  await page.run({ ...action, more: [cut('n3')] })
+  expect(page.opened?.scenario.faults).toMatchObject([cut('n2'), cut('n3')])
+  await page.run({ type: 'undo' })
+  expect(page.opened?.scenario.faults).toEqual([])
+  page.end()
+})

@@ -227,8 +227,10 @@ export class Model {
 
   /** Injects faults now, and plays on. */
   async fault(...faults: readonly Fault[]): Promise<void> {
+    const [fault, ...more] = faults
+    if (fault === undefined) return
     try {
-      await this.#act(faults.map((fault) => (at) => ({ type: 'fault', at, fault })))
+      await this.#act((at) => ({ type: 'fault', at, fault, ...(more.length > 0 && { more }) }))
     } catch (error) {
       this.#report(error)
     }
@@ -236,7 +238,7 @@ export class Model {
 
   /** Runs an operation of the user's client now, and plays on. Rejects with `RefusedError`. */
   operate(line: string): Promise<void> {
-    return this.#act([(at) => ({ type: 'operate', at, line })])
+    return this.#act((at) => ({ type: 'operate', at, line }))
   }
 
   /** Adds or removes a node: at the cursor of a simulation, or now in a live cluster, one change at a time. */
@@ -418,17 +420,15 @@ export class Model {
   }
 
   /** A simulation is edited at the cursor. A live run acts in the present, so the view returns there. */
-  async #act(requests: readonly ((at: number) => Request)[]): Promise<void> {
+  async #act(requestAt: (at: number) => Request): Promise<void> {
     const { player, recording } = this
     const waiting = this.live.session() === undefined ? 1 : 0
     this.#follow()
     recording.actionsInFlight += waiting
     try {
-      for (const requestAt of requests) {
-        const at = Math.round(player.moment.at)
-        recording.seekTarget = at + 1
-        await this.request(requestAt(at))
-      }
+      const at = Math.round(player.moment.at)
+      recording.seekTarget = at + 1
+      await this.request(requestAt(at))
     } finally {
       recording.actionsInFlight -= waiting
     }
