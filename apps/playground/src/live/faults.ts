@@ -35,6 +35,7 @@ export class LiveFaults {
   readonly sites: Sites
   readonly #options: LiveFaultsOptions
   readonly #links: LiveLinks
+  readonly #clientOffsets = new Map<NodeId, number>()
   /** The last fault of each participant's process, disk and clock since the last heal. Only that one can be undone. */
   readonly #latest = new Map<
     string,
@@ -201,9 +202,17 @@ export class LiveFaults {
       // A client's clock jumps after its dilation, and a node's before it.
       const jump = fault.do === 'clock' && { jump: (fault.jump ?? 0) / plan.factor }
       client.apply({ ...fault, ...jump })
-      feed.record({ kind: kindOf(fault), node: client.id })
+      feed.record({ kind: kindOf(fault), node: client.id, value: this.#offsetAfter(fault) })
     }
     this.#latest.set(keyOf(fault), { fault, isByHand })
+  }
+
+  /** For a fault of a client's clock, the sum of its jumps in microseconds. */
+  #offsetAfter(fault: ParticipantFault): number {
+    if (fault.do !== 'clock') return 0
+    const offset = (this.#clientOffsets.get(fault.node) ?? 0) + 1000 * (fault.jump ?? 0)
+    this.#clientOffsets.set(fault.node, offset)
+    return offset
   }
 
   #inTurn<Result>(id: NodeId, work: () => Promise<Result>): Promise<Result> {

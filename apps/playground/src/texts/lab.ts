@@ -22,7 +22,7 @@ export const labTexts = {
     toPresent: 'Back to now',
   },
   track: {
-    scale: (most: string) => `up to ${most} answers a second`,
+    scale: (most: string) => `answers a second: up to ${most}`,
     bands: {
       down: (name: string) => `${name} down`,
       paused: (name: string) => `${name} paused`,

@@ -30,10 +30,12 @@ export const sentence = {
   'now.wiped': '{who} {count?has|have} restarted with an empty disk',
   'now.resumed': '{who} {count?has|have} resumed',
   'now.healed': 'The links are repaired',
+  'now.partly-healed': 'Some links are repaired',
   'now.fast': '{who} {count?is|are} fast again',
   'now.clock-ahead': 'The clock of {who} is ahead',
   'now.clock-behind': 'The clock of {who} is behind',
   'now.clock-true': 'The clock of {who} is right again',
+  'now.clock-drifts': 'The clock of {who} has begun to drift',
   'now.joining': '{who} {count?is|are} joining the cluster',
   'now.joined': '{who} {count?has|have} joined, which makes {servers} nodes',
   'now.removed': '{who} {count?was|were} removed, which leaves {servers} {servers?node|nodes}',
@@ -52,6 +54,8 @@ export const sentence = {
   'now.quorum-down': '{down} of {voters} nodes {down?is|are} down, so there is no quorum',
   'now.no-quorum': 'There is no quorum',
   'now.masterless': 'No replica has taken over yet',
+  'now.no-replica': 'No replica is left to take over',
+  'now.no-sentinels': 'Too few Sentinels are left to promote a replica',
   'now.master': '{@node} is the master now',
   'now.promoted': '{@node} was promoted to master after {time}',
 
@@ -62,11 +66,14 @@ export const sentence = {
   'now.others-served': 'Requests succeed, except those to {who}',
   'now.some-fail': 'Some requests fail, and others succeed',
   'now.some-wait': 'Some requests succeed, but others have waited for {time}',
+  'now.stalling': 'Requests stall again and again, for up to {time}',
   'now.blocked': 'Nothing has succeeded for {time}',
   'now.all-wait': 'The clients are waiting for {who}',
 
   'now.harm': '{harm}',
   'now.harm-detail': '{harm}. {detail}',
   'now.because': '{harm}, because {cause}',
+  'now.not-linearizable':
+    'An answer contradicts earlier ones, as after a stale read or a lost write. The history is not linearizable',
   'now.violated': 'A rule is broken, and the verdict says how',
 }

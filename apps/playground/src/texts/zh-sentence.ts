@@ -31,10 +31,12 @@ export const sentenceZh: typeof sentence = {
   'now.wiped': '{who} 已重启，磁盘是空的',
   'now.resumed': '{who} 已恢复运行',
   'now.healed': '链路已恢复',
+  'now.partly-healed': '部分链路已恢复',
   'now.fast': '{who} 已恢复正常速度',
   'now.clock-ahead': '{who} 的时钟快了',
   'now.clock-behind': '{who} 的时钟慢了',
   'now.clock-true': '{who} 的时钟已恢复准确',
+  'now.clock-drifts': '{who} 的时钟开始漂移',
   'now.joining': '{who} 正在加入集群',
   'now.joined': '{who} 已加入，集群现有 {servers} 个节点',
   'now.removed': '{who} 已被移除，集群还剩 {servers} 个节点',
@@ -53,6 +55,8 @@ export const sentenceZh: typeof sentence = {
   'now.quorum-down': '{voters} 个节点中有 {down} 个宕机，凑不齐多数派',
   'now.no-quorum': '集群已凑不齐多数派',
   'now.masterless': '主从切换还没有发生',
+  'now.no-replica': '已没有可以接替的从节点',
+  'now.no-sentinels': '存活的哨兵不足多数，无法进行主从切换',
   'now.master': '现在的主节点是 {@node}',
   'now.promoted': '{@node} 在 {time}后被提升为主节点',
 
@@ -63,11 +67,14 @@ export const sentenceZh: typeof sentence = {
   'now.others-served': '除了发给 {who} 的请求，其他请求都能完成',
   'now.some-fail': '部分请求失败，其余请求成功',
   'now.some-wait': '部分请求成功，但有的请求已等待 {time}',
+  'now.stalling': '请求反复停滞，每次最长 {time}',
   'now.blocked': '已有 {time}没有任何请求成功',
   'now.all-wait': '客户端都在等待 {who}',
 
   'now.harm': '{harm}',
   'now.harm-detail': '{harm}。{detail}',
   'now.because': '{harm}，原因是 {cause}',
+  'now.not-linearizable':
+    '有一个响应与之前的响应矛盾，可能是读到了旧值或丢失了写入，不满足线性一致',
   'now.violated': '有一条规则被违反，详情见判定结果',
 }

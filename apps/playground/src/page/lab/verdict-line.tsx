@@ -130,8 +130,10 @@ function isBlocked(model: Model, editor: Editor): boolean {
   const run = model.run()
   if (run === undefined || model.recording.judged()?.live?.stage !== 'running')
     return editor.isCurrent() && editor.figures()?.figures.blocked?.hasEnded === false
-  const { requests } = observationsOf(run)
-  return serviceOf({ requests, at: run.end, changedAt: undefined, faulty: [] }).is === 'blocked'
+  const { requests, faults } = observationsOf(run)
+  return (
+    serviceOf({ requests, at: run.end, changedAt: faults.at(-1)?.at, faulty: [] }).is === 'blocked'
+  )
 }
 
 function labelOf(model: Model, editor: Editor): string {

@@ -87,7 +87,9 @@ function expectTrue(now: Situation, lab: Lab, execution: Execution<unknown>): vo
   const ends = new Map(execution.history.map((event) => [event.id, event]))
   const hasWaited = [...ends.values()].some((one) => one.type === 'invoke' && one.at < at - 1e6)
   const isStuck = hasWaited && lastSuccessAt < at - 1e6
-  expect(service.is).toBe(isStuck ? 'blocked' : service.is)
+  expect(isStuck ? ['blocked', 'stalling'] : [service.is]).toContain(service.is)
+  if (now.succession !== undefined && leadership?.is !== 'led')
+    expect(states.find(({ id }) => id === now.succession?.node)?.state).toBe('up')
   const isGoodNews = service.is === 'served' || service.is === 'recovered'
   expect(at - lastSuccessAt).toBeLessThanOrEqual(isGoodNews ? 3e6 : at)
 }
@@ -169,6 +171,37 @@ describe('the sentence', () => {
     expect(paused.told(5000)).toMatch('was paused while it held the lock')
     const killed = await narrated(scenarioOf(lock, [pause, { do: 'crash', node, at: 6000 }]))
     expect(killed.told(7000)).toMatch(/^App \d is down/)
+  })
+
+  test.for([
+    [['redis', 'replica'], 'No replica is left'],
+    [['redis', 'sentinel2', 'sentinel3'], 'Too few Sentinels'],
+    [['redis', 'sentinel3'], 'No replica has taken over yet'],
+  ] as const)('says why Redis has no master without %j', async ([nodes, reason]) => {
+    const faults = nodes.map((node) => ({ do: 'crash', node, at: 3000 }) as const)
+    expect((await narrated(scenarioOf(labNamed('lock'), faults))).told(5000)).toMatch(reason)
+  })
+
+  test('names a promoted Redis only while it runs, and times it from the loss of the master', async () => {
+    const faults = [
+      { do: 'crash', node: 'redis', at: 3000 },
+      { do: 'slow', from: 'sentinel2', to: 'sentinel3', by: 5, at: 20_000 },
+      { do: 'restart', node: 'redis', at: 40_000 },
+      { do: 'crash', node: 'replica', at: 42_000 },
+    ] as const
+    const { told } = await narrated({ ...scenarioOf(labNamed('lock'), faults), healMs: 45_000 })
+    expect(told(39_000)).toMatch(/Redis 2 was promoted to master after 3\d/)
+    expect(told(44_000)).not.toMatch('master')
+  })
+
+  test('does not say that a leader has stayed while it is elected again', async () => {
+    const faults = [
+      { do: 'crash', node: 'n1', at: 3000 },
+      { do: 'crash', node: 'n2', at: 3100 },
+      { do: 'restart', node: 'n1', at: 6000 },
+    ] as const
+    const { told } = await narrated(scenarioOf(labNamed('zab'), faults))
+    for (let atMs = 6000; atMs < 7000; atMs += 2) expect(told(atMs)).not.toMatch('still the leader')
   })
 
   test('tells of a node that joins, and of one that leaves', async () => {

@@ -2,6 +2,7 @@ import type { Scenario } from '@lockstep/sim'
 import { newExperiment } from '@lockstep/sim/internal'
 import { expect, onTestFinished, test } from 'vitest'
 import { labNamed } from '../../../src/areas.ts'
+import { faultBands } from '../../../src/page/lab/player/fault-bands.ts'
 import { Narrator } from '../../../src/page/lab/sentence/narrator.ts'
 import { situationAt } from '../../../src/page/lab/sentence/situation.ts'
 import { Page } from '../../session/page.ts'
@@ -63,4 +64,29 @@ test('a sentence that is too long keeps the last action, and drops the oldest fa
   )
   expect(told).toMatch(/^n1 is down/)
   expect(told).not.toMatch('slow')
+})
+
+test('an action during an election does not shorten its time', async () => {
+  const { run, situation } = await after([
+    { do: 'crash', node: '@leader', at: faultMs },
+    { do: 'slow', from: 'n1', to: 'n3', by: 5, at: faultMs + 500 },
+  ])
+  const elected = run.marks.findLast(
+    (row) => run.trace.name[row] === 'became leader' && run.timeOf(row) < 1000 * toldMs,
+  )
+  expect(situation.succession?.after).toBe(run.timeOf(elected ?? -1) - 1000 * faultMs)
+})
+
+test('a clock with another rate is told, and has a band', async () => {
+  const { run, told } = await after([{ do: 'clock', node: 'n1', rate: 1.5, at: faultMs }])
+  expect(told).toMatch(/^The clock of n1 has begun to drift/)
+  expect(faultBands(run, 1000 * toldMs).map(({ name }) => name)).toEqual(['n1: wrong clock'])
+})
+
+test('a repair that leaves a link cut is told as partial', async () => {
+  const { told } = await after([
+    { do: 'cut', from: 'n2', to: 'n1', at: faultMs },
+    { do: 'isolate', node: 'n3', at: faultMs, for: 500 },
+  ])
+  expect(told).toMatch(/^Some links are repaired/)
 })

@@ -107,3 +107,12 @@ test('answers that all give nothing are no plain success', () => {
   expect(serviceAt(soldOut)(2500)).toEqual({ is: 'refused', refusal: 'sold out' })
   expect(serviceAt([...soldOut, ...every(0, 3000)])(2500)).toEqual({ is: 'served' })
 })
+
+test('outages that keep returning are one state, until one lasts longer or none follows', () => {
+  const stalls = [0, 2000, 4000, 6000].map((start) => ({ start, ms: 2000 }))
+  const ending = serviceAt([...stalls, ...every(8000, 14_000)])
+  for (let atMs = 4000; atMs <= 10_000; atMs += 100)
+    expect(ending(atMs)).toEqual({ is: 'stalling', longest: 2_000_000 })
+  expect(ending(13_000).is).toBe('recovered')
+  expect(serviceAt([...stalls, { start: 8000, ms: 9000 }])(12_000).is).toBe('blocked')
+})

@@ -37,11 +37,11 @@ function namedSpans(run: Run): Span<string>[] {
   const name = (id: NodeId): string => participantName(run, id)
   const named = <T>(
     changes: ChangesByKey<string, T>,
-    nameOf: (key: string, span: Span<T>) => string | false,
+    nameOf: (key: string, span: Span<T>, before: T | undefined) => string | false,
   ): Span<string>[] =>
     [...changes.all].flatMap(([key, own]) =>
-      spans(run, own).flatMap((span) => {
-        const value = nameOf(key, span)
+      spans(run, own).flatMap((span, index) => {
+        const value = nameOf(key, span, own.values[index - 1])
         return value === false ? [] : [{ ...span, value }]
       }),
     )
@@ -51,7 +51,12 @@ function namedSpans(run: Run): Span<string>[] {
     ...named(statuses, (id, { value }) => value !== 'up' && isMember(id) && bands[value](name(id))),
     ...named(stalls, (id, { value }) => value > 0 && bands.slowDisk(name(id))),
     ...named(throttles, (id, { value }) => value > 0 && bands.slow(name(id))),
-    ...named(offsets, (id, { from, value }) => from > 0 && value !== 0 && bands.clock(name(id))),
+    // A right clock that stays right has got another rate.
+    ...named(
+      offsets,
+      (id, { from, value }, before = 0) =>
+        from > 0 && (value !== 0 || before === 0) && bands.clock(name(id)),
+    ),
     ...linkSpans(run, ['cut', 'held', 'slow', 'lose']).map((span) => ({
       ...span,
       value: linksName(run, span),

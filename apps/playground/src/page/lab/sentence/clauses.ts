@@ -41,10 +41,11 @@ function conditionClause(
   situation: Situation,
   weight: number,
 ): Clause | undefined {
-  const { holders, servers, leadership } = situation
+  const { holders, servers, leadership, faults } = situation
   const [from = '', to = ''] = nodes
   const count = nodes.length
   if (isOfLinks(is)) return clause(count === 2 ? `now.${is}` : `now.${is}s`, weight, { from, to })
+  if (is === 'healed' && faults.some(hitsLinks)) return clause('now.partly-healed', weight)
   if (is === 'down' && isQuorumDown(situation)) return undefined
   if (is === isolationOfStale(situation) && count === 1 && from === leadership?.stale)
     return undefined
@@ -52,6 +53,10 @@ function conditionClause(
   if (isStopped && count === 1 && holders.includes(from))
     return clause(`now.holder-${is}`, weight, { who: subject(nodes) })
   return clause(`now.${is}`, weight, { who: subject(nodes), count, servers })
+}
+
+function hitsLinks({ is }: Condition): boolean {
+  return isOfLinks(is) || is === 'isolated' || is === 'cut-off'
 }
 
 /** Whether the nodes that are down explain by themselves why there is no quorum. */
@@ -78,11 +83,11 @@ function subject(nodes: readonly NodeId[]): Fact {
 }
 
 function leadershipClauses(situation: Situation): readonly Clause[] {
-  const { leadership, succession, change, faults } = situation
+  const { leadership, succession, missingMaster, change, faults } = situation
   const { action, harm, effect, goodNews } = weights
   const time = succession?.after === undefined ? undefined : exactTime(succession.after)
   if (leadership === undefined) {
-    if (situation.lacksMaster) return [clause('now.masterless', effect)]
+    if (missingMaster !== undefined) return [clause(`now.${missingMaster}`, effect)]
     const fields = { node: succession?.node, time }
     return succession ? [clause(time ? 'now.promoted' : 'now.master', effect, fields)] : []
   }
@@ -106,9 +111,7 @@ function leadershipClauses(situation: Situation): readonly Clause[] {
   const fields = { node: leadership.leader, time }
   if (stale !== undefined)
     return [clause(time ? 'now.majority-elected' : 'now.majority-leader', action, fields), stale]
-  // A leader that stops gracefully has handed over just before.
-  const actedAt = (change ?? faults[0])?.since ?? 0
-  const isUnchanged = succession !== undefined && succession.at + secondUs <= actedAt
+  const isUnchanged = succession?.isUnchanged === true
   return [
     clause(time ? 'now.elected' : isUnchanged ? 'now.same-leader' : 'now.leader', effect, fields),
   ]
@@ -143,6 +146,8 @@ function serviceClauses({ service, at, leadership, faults }: Situation): readonl
       const isCause = isServing && service.servers.length > 0
       return isCause ? [blocked, clause('now.all-wait', goodNews, { who })] : [blocked]
     }
+    case 'stalling':
+      return [clause('now.stalling', effect, { time: wholeSeconds(service.longest) })]
     case 'unknown':
       break
   }

@@ -1,6 +1,7 @@
 import type { NodeId, TraceKind } from '@lockstep/process'
 import type { Run } from '../../run/run.ts'
 import type { Link } from '../../run/states.ts'
+import { hasVote } from './leadership.ts'
 import type { FaultRow } from './observations.ts'
 
 /** What faults, or their repairs, have done to some participants or links. */
@@ -23,6 +24,7 @@ type ChangeKind =
   | 'clock-ahead'
   | 'clock-behind'
   | 'clock-true'
+  | 'clock-drifts'
   | 'joining'
   | 'joined'
   | 'removed'
@@ -93,8 +95,8 @@ function changeOf(
   const { kind, node, value, isRepair } = fault
   if (kind === 'crash')
     return run.isClient(node) || run.nodesAt(row).includes(node) ? undefined : 'removed'
-  if (kind === 'clock')
-    return value === 0 ? 'clock-true' : value > 0 ? 'clock-ahead' : 'clock-behind'
+  if (kind === 'clock' && value === 0) return isRepair ? 'clock-true' : 'clock-drifts'
+  if (kind === 'clock') return value > 0 ? 'clock-ahead' : 'clock-behind'
   if (!isRepair) return undefined
   if (kind === 'resume') return 'resumed'
   if (kind === 'stall' || kind === 'throttle') return 'fast'
@@ -112,7 +114,7 @@ function isIsolated(run: Run, id: NodeId, row: number): boolean {
   return clients.some((client) => run.states.link(client, id, row).cut)
 }
 
-/** The servers outside of the largest group that links still connect. */
+/** The servers outside of the group that links still connect and that has the most voters. */
 function cutOffServers(run: Run, row: number): readonly NodeId[] {
   const servers = run.nodesAt(row)
   const isCut = (from: NodeId, to: NodeId): boolean => run.states.link(from, to, row).cut
@@ -123,10 +125,12 @@ function cutOffServers(run: Run, row: number): readonly NodeId[] {
         if (!isCut(member, other) || !isCut(other, member)) group.add(other)
     return group
   }
+  const votersIn = (group: ReadonlySet<NodeId>): number =>
+    [...group].filter((id) => hasVote(run.summaries.after(id, row))).length
   const [largest] = servers
     .filter((id) => !isIsolated(run, id, row))
     .map(groupOf)
-    .sort((a, b) => b.size - a.size)
+    .sort((a, b) => votersIn(b) - votersIn(a) || b.size - a.size)
   return servers.filter((id) => largest?.has(id) !== true)
 }
 

@@ -6,6 +6,7 @@ import type { Run } from '../../run/run.ts'
 
 /** Who leads a cluster that elects its leader. */
 export type Leadership = {
+  readonly members: readonly NodeId[]
   /** A node that calls itself leader, although it has no quorum or has been replaced. */
   readonly stale: NodeId | undefined
 } & (
@@ -49,28 +50,51 @@ export function leadershipAt(run: Run, row: number, members: readonly NodeId[]):
     isQuorum(reachedBy(id).filter((other) => epochOf(other) <= epochOf(id))),
   )
   const stale = claimants.find((id) => id !== leader)
-  if (leader !== undefined) return { is: 'led', leader, stale }
-  if (voters.length === 0 || up.map(reachedBy).some(isQuorum)) return { is: 'leaderless', stale }
+  if (leader !== undefined) return { is: 'led', leader, members, stale }
+  if (voters.length === 0 || up.map(reachedBy).some(isQuorum))
+    return { is: 'leaderless', members, stale }
   const down = voters.filter((id) => run.statusAt(id, row) === 'down').length
-  return { is: 'no-quorum', down, voters: voters.length, stale }
+  return { is: 'no-quorum', down, voters: voters.length, members, stale }
 }
 
-/** Whether Sentinel has yet to replace a Redis master that is away. */
-export function lacksMaster(run: Run, row: number, away: readonly NodeId[]): boolean {
-  const masters = run.nodesAt(row).filter((id) => isMaster(run.summaries.after(id, row)))
-  return masters.length > 0 && masters.every((id) => away.includes(id))
+/** The Redis servers that call themselves master and have a peer. */
+export function mastersAt(run: Run, row: number): readonly NodeId[] {
+  return run.nodesAt(row).filter((id) => hasRole(run.summaries.after(id, row), 'master'))
+}
+
+/** Why no replica has replaced a Redis master that is away. */
+export type MissingMaster = 'masterless' | 'no-replica' | 'no-sentinels'
+
+export function missingMasterAt(
+  run: Run,
+  row: number,
+  away: readonly NodeId[],
+): MissingMaster | undefined {
+  const isAway = (id: NodeId): boolean => away.includes(id)
+  const masters = mastersAt(run, row)
+  if (masters.length === 0 || !masters.every(isAway)) return undefined
+  const having = (has: (summary: Summary | undefined) => boolean): readonly NodeId[] =>
+    run.nodesAt(row).filter((id) => has(run.summaries.after(id, row)))
+  if (having((one) => hasRole(one, 'replica')).every(isAway)) return 'no-replica'
+  const sentinels = having((one) => one?.role === 'Sentinel')
+  const present = sentinels.filter((id) => !isAway(id)).length
+  return sentinels.length > 0 && present < majority(sentinels.length)
+    ? 'no-sentinels'
+    : 'masterless'
 }
 
 function isLeading(summary: Summary | undefined): boolean {
-  return summary?.shape === 'double-ring' || (summary?.isLeader === true && !isMaster(summary))
+  return (
+    summary?.shape === 'double-ring' || (summary?.isLeader === true && !hasRole(summary, 'master'))
+  )
 }
 
 /** A composed lab puts the name of an area before its facts. */
-function isMaster(summary: Summary | undefined): boolean {
-  return summary?.noteFact?.say.endsWith('note-master') === true
+function hasRole(summary: Summary | undefined, role: 'master' | 'replica'): boolean {
+  return summary?.noteFact?.say.endsWith(`note-${role}`) === true
 }
 
 /** Observers and learners have none. A voter that catches up after losing its disk still counts towards the quorum. */
-function hasVote(summary: Summary | undefined): boolean {
+export function hasVote(summary: Summary | undefined): boolean {
   return summary?.shape !== 'small-circle' || summary.role === 'catching up'
 }

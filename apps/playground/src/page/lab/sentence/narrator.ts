@@ -1,3 +1,4 @@
+import type { Fact } from '@lockstep/process'
 import { type Sentences, Speaker } from '@lockstep/sim'
 import type { Language } from '../../../session/protocol.ts'
 import { sentence } from '../../../texts/sentence.ts'
@@ -39,13 +40,19 @@ export class Narrator {
   }
 
   /** The first sentence of a verdict, and then its cause or the verdict's next sentence, if that fits. */
-  tellViolation(verdict: Translated, cause: Translated | undefined, language: Language): string {
+  tellViolation(
+    verdict: Translated,
+    cause: Translated | undefined,
+    language: Language,
+    fact?: Fact,
+  ): string {
     const tell = (say: keyof typeof sentence, fields: object = {}): string =>
       this.#speakers[language].tell([{ ...fields, say }])
     const [first = '', second = ''] = sentencesIn(verdict[0])
     const [harm = '', detail] = sentencesIn(verdict[1])
     const room = wordsMax - wordsIn(first)
-    if (room < 0) return tell('now.violated')
+    if (room < 0)
+      return tell(fact?.say === 'check.violated' ? 'now.not-linearizable' : 'now.violated')
     if (cause !== undefined && wordsIn(cause[0]) < room)
       return tell('now.because', { harm, cause: cause[1] })
     const hasDetail = detail !== undefined && wordsIn(second) <= room

@@ -102,7 +102,11 @@ function effectOf(run: Run, row: number): 'fault' | 'repair' | undefined {
   const change = (before: unknown, now = trace.value[row] !== 0) =>
     now ? 'fault' : before ? 'repair' : undefined
   if (kind === 'crash' || kind === 'pause' || kind === 'cut' || kind === 'hold') return 'fault'
-  if (kind === 'clock') return change(states.offsets.after(node, row - 1))
+  // A right clock that stays right has got another rate.
+  if (kind === 'clock')
+    return (
+      change(states.offsets.after(node, row - 1)) ?? (trace.at[row] === 0 ? undefined : 'fault')
+    )
   if (kind === 'stall') return change(states.stalls.after(node, row - 1))
   if (kind === 'throttle') return change(states.throttles.after(node, row - 1))
   if (kind === 'resume') return change(states.statuses.after(node, row - 1) === 'paused', false)

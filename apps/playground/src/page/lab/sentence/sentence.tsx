@@ -40,6 +40,7 @@ export function Sentence(): JSX.Element {
       [violation.text, translateFact(run, violation)],
       cause && [cause.text, speakerOf(run).say(cause)],
       language(),
+      violation.fact,
     )
   })
   const leader = () => {

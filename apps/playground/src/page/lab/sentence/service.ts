@@ -15,6 +15,8 @@ export type Service =
   | { readonly is: 'others-served'; readonly servers: readonly NodeId[] }
   | { readonly is: 'some-fail' }
   | { readonly is: 'some-wait'; readonly longest: number }
+  /** Outages and short bursts of answers take turns. */
+  | { readonly is: 'stalling'; readonly longest: number }
   /** Nothing succeeds. `servers` are faulty, and are named if every open request waits for one of them. */
   | { readonly is: 'blocked'; readonly since: number; readonly servers: readonly NodeId[] }
 
@@ -44,6 +46,8 @@ export function serviceOf(traffic: Traffic): Service {
   )
   if (recent.every(({ end }) => end < at - idleUs)) return { is: 'idle' }
   const outage = requests.outages.findLast(({ from }) => from + waitUsMin <= at)
+  const longest = longestStall(traffic, outage)
+  if (longest !== undefined) return { is: 'stalling', longest }
   if (outage !== undefined && outage.to > at) {
     const then = lastJudged(outage.from, at)
     const open = recent.filter(({ start, end }) => start <= then && end > then)
@@ -62,6 +66,21 @@ export function serviceOf(traffic: Traffic): Service {
   const first = succeededAt >= from + firstJudgedUs ? from + firstJudgedUs : from
   const then = Math.max(first, lastJudged(from, succeededAt))
   return judged(recent, { ...traffic, at: then }, from, ended)
+}
+
+/** The longest of the outages since the last change, if two have ended and the latest one is like them. */
+function longestStall(
+  { requests, at, changedAt = 0 }: Traffic,
+  latest: Outage | undefined,
+): number | undefined {
+  const ended = requests.outages.filter(
+    ({ to, hasRecovered }) => hasRecovered && to > changedAt && to <= at,
+  )
+  if (latest === undefined || ended.length < 2) return undefined
+  const longest = Math.max(...ended.map(({ from, to }) => to - from))
+  const goesOn =
+    latest.to > at ? at - latest.from <= longest + waitUsMin : at - latest.to <= recentUs
+  return goesOn ? longest : undefined
 }
 
 function lastJudged(from: number, at: number): number {

@@ -2,9 +2,16 @@ import type { NodeId, TraceKind } from '@lockstep/process'
 import type { Finding } from '../../run/findings.ts'
 import type { Run } from '../../run/run.ts'
 import { type Condition, faultsInForce, lastChange } from './conditions.ts'
-import { clustersAt, lacksMaster, type Leadership, leadershipAt } from './leadership.ts'
-import { observationsOf, type Succession } from './observations.ts'
+import {
+  clustersAt,
+  type Leadership,
+  leadershipAt,
+  type MissingMaster,
+  missingMasterAt,
+} from './leadership.ts'
+import { observationsOf } from './observations.ts'
 import { type Service, serviceOf } from './service.ts'
+import { electedLeader, promotedMaster, type Successor } from './succession.ts'
 
 /** What the last action has done to a run, as of one moment. Times are in microseconds. */
 export interface Situation {
@@ -19,9 +26,8 @@ export interface Situation {
   /** The applications that a fault has stopped while they held a lock. */
   readonly holders: readonly NodeId[]
   readonly leadership: Leadership | undefined
-  /** The last new leader or master. `after` is the time from the last action, if it has followed that. */
-  readonly succession: (Succession & { readonly after: number | undefined }) | undefined
-  readonly lacksMaster: boolean
+  readonly succession: Successor | undefined
+  readonly missingMaster: MissingMaster | undefined
   readonly service: Service
   /** A broken rule, until the next fault. The verdict goes on showing it. */
   readonly violation: Finding | undefined
@@ -49,10 +55,6 @@ export function situationAt(
   )
   const touched = [change ?? [], faults].flat().flatMap(({ nodes }) => nodes)
   const leadership = mostTelling(run, row, clusters, touched)
-  const succession = successions.findLast(({ node, role }) =>
-    leadership?.is === 'led' ? node === leadership.leader : role === 'master',
-  )
-  const isAfter = last !== undefined && !last.isRestated && (succession?.at ?? 0) > last.at
   const away = faults
     .filter(({ is }) => is === 'down' || is === 'paused' || is === 'isolated' || is === 'cut-off')
     .flatMap(({ nodes }) => nodes)
@@ -63,6 +65,7 @@ export function situationAt(
       .toReversed()
     return latest?.isRepair !== false || before?.isRepair !== false
   }
+  const past = { row, faults: rows, successions, away }
   const lastFaultAt = rows.findLast(({ isRepair }) => !isRepair)?.at ?? 0
   return {
     at,
@@ -72,11 +75,9 @@ export function situationAt(
     faults,
     holders: away.filter((id) => run.summaries.after(id, row)?.role === 'selling' && wasWell(id)),
     leadership,
-    succession: succession && {
-      ...succession,
-      after: isAfter ? succession.at - last.at : undefined,
-    },
-    lacksMaster: lacksMaster(run, row, away),
+    succession:
+      leadership?.is === 'led' ? electedLeader(run, past, leadership) : promotedMaster(run, past),
+    missingMaster: missingMasterAt(run, row, away),
     service: serviceOf({ requests: observations.requests, at, changedAt: last?.at, faulty: away }),
     violation: findings.find((one) => one.row <= row && timeOf(run, one) >= lastFaultAt),
   }
