@@ -31,7 +31,7 @@ describe.skipIf(!findChromium())('the members of a live cluster', () => {
     await page.getByRole('button', { name: 'Adding n4…' }).waitFor()
     await page.getByText('n4 runs, has caught up, and votes.').waitFor()
     await newcomer.and(page.locator('[data-role="follower"][data-status="up"]')).waitFor()
-    expect(await newcomer.getAttribute('aria-label')).toMatch(/^n4, follower, term \d+$/)
+    expect(await newcomer.ariaSnapshot()).toMatch(/button "n4, follower, term \d+"/)
     await page.getByRole('button', { name: 'Add a node' }).waitFor()
     expect(await add.and(page.locator(':focus')).count()).toBe(1)
 

@@ -21,7 +21,7 @@ const radiusMinPx = { role: 22, note: 26 } as const
 const clockOffsetUsMin = 1000
 const sheetsMax = 5
 
-/** A node as a button. Its shape shows its role, and its colour its epoch. */
+/** A node as a button. Its shape shows its role, and its colour its epoch. Its accessible name leaves out the log, which changes all the time. */
 export function RingNode(props: {
   node: RingParticipant
   at: Point
@@ -45,7 +45,6 @@ export function RingNode(props: {
       data-role={isDown() ? '' : (props.node.summary?.role ?? '')}
       data-shape={props.node.summary?.shape}
       data-subject={props.node.isSubject ? '' : undefined}
-      aria-label={nodeLabelOf(props.node)}
       aria-haspopup={props.press ? undefined : 'menu'}
       style={{
         left: `${props.at.x}px`,
@@ -56,17 +55,18 @@ export function RingNode(props: {
       }}
       onClick={() => props.press?.()}
     >
-      <strong>{props.node.name}</strong>
+      <i class="sr-only">{nodeLabelOf(props.node)}</i>
+      <strong aria-hidden="true">{props.node.name}</strong>
       <Show when={props.size.radius >= radiusMinPx.role}>
-        <span>{role()}</span>
+        <span aria-hidden="true">{role()}</span>
       </Show>
       <Show when={props.size.radius >= radiusMinPx.note && !isDown()}>
-        <small>{props.node.note}</small>
+        <small aria-hidden="true">{props.node.note}</small>
       </Show>
       <Show when={!isDown()}>
         <Marks node={props.node} />
       </Show>
-      <span class="ring-log">
+      <span class="ring-log" aria-hidden="true">
         <Index each={props.node.log}>
           {(cell) => (
             <code

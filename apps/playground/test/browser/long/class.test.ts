@@ -5,7 +5,6 @@ import { builtPage, startServer } from '../../../src/server/server.ts'
 import { en } from '../../../src/texts/en.ts'
 import { drawSeldom, findChromium, Playground } from '../browser.ts'
 import { choose, goLive, open, openTool, switchTo, traceHash, type, unfold } from '../lab.ts'
-import { act } from '../stage.ts'
 
 const secret = 'the-secret-of-this-test'
 
@@ -85,8 +84,8 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
     await deeds.filter({ hasText: 'is killed' }).waitFor()
     await viewer.locator(`[data-participant=${victim}][data-status=down]`).waitFor()
     expect(await viewer.getByTestId('console-input').count()).toBe(0)
-    await act(viewer, victim, 'Restart')
-    await viewer.getByText('This link is only for watching.').waitFor()
+    await viewer.locator(`[data-participant=${victim}]`).click()
+    expect(await viewer.getByRole('menuitem').allInnerTexts()).toEqual(['More…'])
     await guest.getByTestId('verdict').click()
     await guest.getByTestId('stage').waitFor()
     expect(await guest.getByTestId('conclude').count()).toBe(0)
@@ -106,7 +105,7 @@ describe.skipIf(!findChromium())('a class', { timeout: 300_000 }, () => {
     await viewer.getByText('The host has ended the live run.').waitFor()
     // Although it was reloaded, the page returns to the experiment, and not to a lesson.
     await switchTo(owner, 'simulated')
-    await owner.waitForURL(/view=lab#\w{8}\./)
+    await owner.waitForURL(/view=lab.*#\w{8}\./)
     expect(owner.url()).not.toContain('experiment=')
     expect(errors).toEqual([])
   })

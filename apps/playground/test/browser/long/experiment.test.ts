@@ -213,8 +213,9 @@ describe.skipIf(!findChromium())('an experiment of your own', () => {
         expect.stringMatching(/1 is killed/),
         expect.stringMatching(/2 is killed/),
       ])
-      expect(await user.verdict()).toMatch(/^Holds/)
-      expect(await user.verdict()).not.toContain('not judged')
+      const verdict = await user.verdict()
+      expect(verdict).toMatch(/^Holds/)
+      expect(verdict).not.toContain('not judged')
     }))
 
   test('a field keeps what is being typed when an earlier edit takes effect', () =>

@@ -19,7 +19,7 @@ const watches = encodeURIComponent(JSON.stringify([['nodes.n1.term', false]]))
 const election = '.run-name:has-text("Leader election: the first term")'
 const n2IsDown = ['[data-node=n2][data-status=down]', '[data-node=n5]']
 const tool = (name: string) => `[data-testid=tool-${name}][aria-pressed=true]`
-const system = (lab: string) => `.system option[value=${lab}]:checked`
+const system = (lab: string) => `.system-choice option[value=${lab}]:checked`
 
 /** An address of each view, its moment, and what shows that the run is the same. */
 const addresses: readonly (readonly [string, string, string | RegExp, readonly string[]])[] = [
@@ -67,7 +67,9 @@ const addresses: readonly (readonly [string, string, string | RegExp, readonly s
 ]
 
 async function expectRun(page: Page, moment: string | RegExp, signs: readonly string[]) {
-  await page.locator('[data-testid=verdict-line]:not([data-verdict=none])').waitFor()
+  await page
+    .locator('[data-testid=verdict-line]:not([data-verdict=none])')
+    .waitFor({ state: 'attached' })
   for (const sign of signs) await page.locator(sign).first().waitFor({ state: 'attached' })
   expect(await page.getByTestId('clock').innerText()).toMatch(moment)
 }

@@ -21,7 +21,7 @@ export function SystemChoice(props: { isOfLesson: boolean }): JSX.Element {
   }
   return (
     <select
-      class="system"
+      class="system-choice"
       aria-label={words.system}
       onChange={({ currentTarget: list }) => {
         choose(list.value)
