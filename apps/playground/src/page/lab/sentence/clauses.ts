@@ -147,7 +147,7 @@ function serviceClauses({ service, at, leadership, faults }: Situation): readonl
       return isCause ? [blocked, clause('now.all-wait', goodNews, { who })] : [blocked]
     }
     case 'stalling':
-      return [clause('now.stalling', effect, { time: wholeSeconds(service.longest) })]
+      return [clause('now.stalling', effect, { time: exactTime(service.longest) })]
     case 'unknown':
       break
   }
