@@ -228,5 +228,5 @@ test('the faults of one action are one edit, and a wrong one refuses them all', 
   expect(page.opened?.scenario.faults).toMatchObject([cut('n2'), cut('n3')])
   await page.run({ type: 'undo' })
   expect(page.opened?.scenario.faults).toEqual([])
-  page.end()
+  await page.end()
 })

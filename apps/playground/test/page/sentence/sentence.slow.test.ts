@@ -88,8 +88,8 @@ function expectTrue(now: Situation, lab: Lab, execution: Execution<unknown>): vo
   const hasWaited = [...ends.values()].some((one) => one.type === 'invoke' && one.at < at - 1e6)
   const isStuck = hasWaited && lastSuccessAt < at - 1e6
   expect(isStuck ? ['blocked', 'stalling'] : [service.is]).toContain(service.is)
-  if (now.succession !== undefined && leadership?.is !== 'led')
-    expect(states.find(({ id }) => id === now.succession?.node)?.state).toBe('up')
+  const successor = states.find(({ id }) => id === now.succession?.node)
+  expect(successor?.state ?? 'up').toBe('up')
   const isGoodNews = service.is === 'served' || service.is === 'recovered'
   expect(at - lastSuccessAt).toBeLessThanOrEqual(isGoodNews ? 3e6 : at)
 }
