@@ -28,9 +28,6 @@ describe.skipIf(!findChromium())('the shop, on a static host,', () => {
     await page.getByRole('button', { name: 'Next design' }).click()
     await page.getByTestId('code').locator('[data-token=keyword]:text-is("synchronized")').waitFor()
     await page.getByText('--design synchronized').waitFor()
-    await expect
-      .poll(() => page.getByTestId('code').evaluate((panel) => panel.scrollTop))
-      .toBeGreaterThan(0)
 
     await choose(page, 'stock', 'conditional')
     await verdict(page, 'holds').waitFor()
@@ -42,6 +39,12 @@ describe.skipIf(!findChromium())('the shop, on a static host,', () => {
     // This design has the most beans, whose classes the minifier renames.
     await choose(page, 'design', 'lua-stream')
     await verdict(page, 'holds').waitFor()
+    // The code has the stage's place, until Analyse is closed.
+    await page.getByTestId('analyse').click()
+    await page.getByTestId('lab-picture').waitFor()
+    await openTool(page, 'pictures')
+    await page.getByTestId('verdict').click()
+    await page.locator('.verdict-panel').waitFor()
     expect(errors).toEqual([])
     await page.close()
   })

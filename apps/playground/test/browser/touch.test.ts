@@ -55,6 +55,7 @@ describe.skipIf(!findChromium())('on a touch screen of 390 px', () => {
 
   test('in the Lab a finger kills a node and draws a line, and nothing has to scroll', async () => {
     const page = await open('view=lab&lab=raft')
+    await page.getByTestId('sentence').getByText('is the leader').waitFor()
     await participant(page, 'n1').tap()
     await page.getByRole('menuitem', { name: 'Kill n1' }).tap()
     const sentence = page.getByTestId('sentence').getByText('n1 is down')

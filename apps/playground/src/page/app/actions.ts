@@ -30,7 +30,7 @@ export interface MainAction extends Action {
 export function mainActions(run: Run, node: NodeId, row: number): readonly MainAction[] {
   const labels = texts.do
   const name = participantName(run, node)
-  const status = run.statusAt(node, row)
+  const status = statusOf(run, node, row)
   const main = (verb: MainAction['verb'], title: string, ...faults: readonly Fault[]) => ({
     verb,
     title,
@@ -54,7 +54,7 @@ export function mainActions(run: Run, node: NodeId, row: number): readonly MainA
 export function otherActions(run: Run, node: NodeId, row: number): readonly Action[] {
   const labels = texts.do
   const name = participantName(run, node)
-  const status = run.statusAt(node, row)
+  const status = statusOf(run, node, row)
   const [isServer, isSimulated] = [!run.isClient(node), run.header.world === 'simulated']
   const mends = isIsolated(run, node, row) ? [] : repairsOf(run, row, [node])
   const restart: Fault = { do: 'restart', node }
@@ -77,6 +77,11 @@ export function otherActions(run: Run, node: NodeId, row: number): readonly Acti
   return [...offers, mends.length > 0 && action(labels.rejoin(name), ...mends)].filter(
     (one) => one !== false,
   )
+}
+
+/** A node that has yet to start is about to run, and needs no restart. */
+function statusOf(run: Run, id: NodeId, row: number): ReturnType<Run['statusAt']> {
+  return run.states.statuses.after(id, row) ?? 'up'
 }
 
 /** Whether a participant has cut links, and reaches no node. */

@@ -82,3 +82,8 @@ test.for<Fault>([
   expect(cuts).toEqual([])
   expect(run.states.link('n4', 'n5', row)).toEqual(broken.run.states.link('n4', 'n5', broken.row))
 })
+
+test('a node is offered a restart after a crash, and not before its start', async () => {
+  const { run, row } = await after({ do: 'crash', node: 'n1' })
+  expect([-1, row].map((one) => mainActions(run, 'n1', one)[0]?.verb)).toEqual(['kill', 'restart'])
+})
