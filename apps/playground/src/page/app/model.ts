@@ -22,12 +22,13 @@ import {
 import type { Connect } from '../session/transport.ts'
 import type { StoredLesson } from '../stored/format.ts'
 import type { LoadLesson } from '../stored/load.ts'
-import { language, loadPhrases, setAreaWords, texts } from '../texts.ts'
+import { language, texts } from '../texts.ts'
 import { deferred } from './deferred.ts'
 import { keepEqual } from './keep-equal.ts'
 import { Watches } from './watches.ts'
 import type { FrameScheduler } from '../playback/frame-scheduler.ts'
 import { isForLiveRun, LiveControl } from './live/live-control.ts'
+import { LoadedWords } from './loaded-words.ts'
 import { createNotices, type Notices } from './notices.ts'
 import type { Player } from '../playback/player.ts'
 import { Recording } from '../playback/recording.ts'
@@ -78,8 +79,9 @@ export class Model {
   readonly welcome: Accessor<SessionMessage<'welcome'> | undefined>
   /** The session's labs and lessons. Before `welcome`, those bundled with a stored lesson. */
   readonly catalogue: Accessor<StoredLesson['catalogue'] | undefined>
+  readonly #words = new LoadedWords(this.frames)
   /** The areas' text in the current language. */
-  readonly words: Accessor<AreaWords>
+  readonly words: Accessor<AreaWords> = this.#words.current
   /** The experiment that the run began with; `undefined` for a link or a file. */
   readonly experiment: Accessor<ExperimentCard | undefined>
   /** Whether another experiment is opening. Meanwhile `run` is still the previous one. */
@@ -96,7 +98,6 @@ export class Model {
   readonly #setSwitching: Setter<boolean>
   readonly #setOpening: (isOpening: boolean) => void
   readonly #setStatus: Setter<Status>
-  readonly #setWords: (words: AreaWords) => void
   readonly #setWelcome: Setter<SessionMessage<'welcome'> | undefined>
   readonly #setChanging: Setter<MemberChange | undefined>
   readonly #setExperiment: (card: ExperimentCard | undefined) => void
@@ -107,10 +108,9 @@ export class Model {
   #client: SessionClient
   /** Whether a connection has failed or broken, so that the next session knows nothing of the run. */
   #isInterrupted = false
-  /** Generation counters for lesson, run and text requests, used to discard stale responses. */
+  /** Generation counters for lesson and run requests, used to discard stale responses. */
   #lookupGeneration = 0
   #openGeneration = 0
-  #wordsGeneration = 0
   /** Resolves once the latest scenario edit has a response. */
   #edited: Promise<unknown> = Promise.resolve()
 
@@ -124,7 +124,6 @@ export class Model {
     const [welcome, setWelcome] = createSignal<SessionMessage<'welcome'>>()
     // The catalogue and the words arrive twice: with a stored lesson, and from the session.
     this.catalogue = createMemo((before) => keepEqual(before, welcome() ?? storedCatalogue()))
-    const [words, setWords] = createSignal<AreaWords>({ experiments: {} })
     const [searching, setSearching] = createSignal<SessionMessage<'searching'>>()
     const [experiment, setExperiment] = createSignal<ExperimentCard>()
     const [changing, setChanging] = createSignal<MemberChange>()
@@ -137,15 +136,6 @@ export class Model {
     this.#setChanging = setChanging
     this.status = status
     this.welcome = welcome
-    this.words = words
-    this.#setWords = (next) => {
-      setAreaWords(next)
-      // A failed download leaves these texts English.
-      if ((next.phrases ?? []).length > 0) loadPhrases().catch(() => {})
-      setWords((before) => keepEqual(before, next))
-      // A paused run's canvas may have been drawn before its translations came.
-      this.frames.request()
-    }
     this.searching = searching
     this.#setSearching = setSearching
     this.experiment = experiment
@@ -296,25 +286,21 @@ export class Model {
    * Loads all lesson titles and one area's full text, in the current language. Before `welcome`, loads only
    * the text stored with the lesson.
    */
-  async loadWords(area: string | undefined): Promise<void> {
-    const generation = ++this.#wordsGeneration
-    if (this.welcome() === undefined) {
-      const id = this.experiment()?.id
-      const stored = id === undefined ? undefined : await this.#loadLesson?.(id, language())
-      if (stored !== undefined && generation === this.#wordsGeneration) this.#setWords(stored.words)
-      return
-    }
-    try {
-      const response = await this.request({
+  loadWords(area: string | undefined): Promise<void> {
+    return this.#words.load(async () => {
+      if (this.welcome() === undefined) {
+        const id = this.experiment()?.id
+        return id === undefined ? undefined : (await this.#loadLesson?.(id, language()))?.words
+      }
+      const request = {
         type: 'words',
         language: language(),
         ...(area !== undefined && { area }),
-      })
-      if (response.type === 'words' && generation === this.#wordsGeneration)
-        this.#setWords(response.words)
-    } catch {
-      // The connection was lost. The next `welcome` triggers a retry.
-    }
+      } as const
+      // If the connection was lost, the next `welcome` triggers a retry.
+      const response = await this.request(request).catch(() => undefined)
+      return response?.type === 'words' ? response.words : undefined
+    })
   }
 
   /** Sends a request to the session. Rejects with `RefusedError`. */
@@ -413,7 +399,7 @@ export class Model {
     this.recording.seekTarget = seekTarget
     batch(() => {
       this.#setStoredCatalogue(stored.catalogue)
-      if (stored.language === language()) this.#setWords(withLesson(this.words(), stored.words, id))
+      if (stored.language === language()) this.#words.addLesson(stored.words, id)
       this.recording.receiveStored(stored)
       this.#setSwitching(false)
     })
@@ -457,17 +443,5 @@ export class Model {
   #report(error: unknown): void {
     if (!(error instanceof RefusedError && error.code === 'overtaken'))
       this.notices.show(localizedError(error), 'error')
-  }
-}
-
-/** Merges a stored lesson's text into the loaded text. For other lessons it has only titles. */
-function withLesson(known: AreaWords, stored: AreaWords, id: string): AreaWords {
-  const own = stored.experiments[id]
-  return {
-    ...known,
-    experiments: { ...stored.experiments, ...known.experiments, ...(own && { [id]: own }) },
-    glossary: { ...known.glossary, ...stored.glossary },
-    translations: { ...known.translations, ...stored.translations },
-    phrases: [...new Map([...(known.phrases ?? []), ...(stored.phrases ?? [])])],
   }
 }
