@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { expect, onTestFinished } from 'vitest'
 import { drawSeldom, type Playground } from './browser.ts'
 import { expectFrame, laptop } from './frame.ts'
-import { switchTo } from './lab.ts'
+import { switchTo, traceHash } from './lab.ts'
 import { liveState, type RealState, simulatedState } from './real-state.ts'
 import { act, drawLine, heal, participant } from './stage.ts'
 
@@ -25,6 +25,12 @@ export async function play(playground: Playground, lab: string, world: World): P
   onTestFinished(() => page.close())
   page.setDefaultTimeout(patiently.timeout)
   await page.setViewportSize(laptop)
+  if (lab === 'shop') {
+    // Its first design oversells at some time, and the sentence then tells that instead of a repair.
+    const naive = await traceHash(page)
+    await page.locator('[data-choice=design] select').selectOption('conditional-update')
+    await traceHash(page, naive)
+  }
   const sentence = page.getByTestId('sentence')
   await sentence.getByText('Requests succeed').waitFor()
   const places = await expectFrame(page)
