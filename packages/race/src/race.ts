@@ -4,6 +4,7 @@ import type { RaceFile } from './file/race-file.ts'
 import { settingsOf } from './file/read-settings.ts'
 import type { Settings } from './file/settings.ts'
 import type { RaceOptions } from './options.ts'
+import { realClock } from './processes/real-clock.ts'
 import type { RaceResult } from './result.ts'
 import { Harness } from './run/harness.ts'
 import { Search } from './search/search.ts'
@@ -37,7 +38,7 @@ export async function race(
     await runBuild(settings.build, settings, signal)
   }
   options.onProgress?.(starting)
-  const beganAt = Date.now()
+  const beganAt = realClock.wall()
   const observations = new Observations(settings)
   let deployment: Deployment | undefined
   try {

@@ -1,5 +1,6 @@
 import type { Settings } from './file/settings.ts'
 import type { RaceOptions } from './options.ts'
+import { realClock } from './processes/real-clock.ts'
 import { searchDeployment } from './race.ts'
 import type { RaceResult } from './result.ts'
 import { deploy } from './service/deploy.ts'
@@ -14,7 +15,7 @@ export interface SharedService {
 
 /** Starts a service that is already built. `widest` is the file with the most replicas. */
 export async function shareService(widest: Settings, signal: AbortSignal): Promise<SharedService> {
-  const beganAt = Date.now()
+  const beganAt = realClock.wall()
   const observations = new Observations(widest)
   const deployment = await deploy(widest, signal, { observations })
   const initial = await deployment.stores.snapshot().catch(async (error: unknown) => {

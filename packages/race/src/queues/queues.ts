@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises'
+import type { InterruptibleClock } from '@lockstep/process'
 import type { Settings } from '../file/settings.ts'
 import type { Broker } from '../stores/rabbitmq/broker.ts'
 import type { Consumer, Delivery, Offer } from '../offer.ts'
@@ -16,6 +16,7 @@ export class Queues {
   readonly broker: Broker | undefined
   /** The replica and the shape of each delivery that its consumer has yet to settle. */
   readonly unsettled: Set<{ readonly replica: number; readonly shape: string }> = new Set()
+  readonly #clock: InterruptibleClock
   readonly #failure: AbortController
   #wakeup = new AbortController()
   #isEligible: Eligibility | undefined
@@ -25,10 +26,12 @@ export class Queues {
   constructor(
     redis: RedisConsumers | undefined,
     broker: Broker | undefined,
+    clock: InterruptibleClock,
     failure: AbortController,
   ) {
     this.redis = redis
     this.broker = broker
+    this.#clock = clock
     this.#failure = failure
   }
 
@@ -79,11 +82,11 @@ export class Queues {
     signal: AbortSignal,
   ): Promise<string | undefined> {
     await this.hold()
-    const began = performance.now()
+    const began = this.#clock.elapsed()
     while (this.isUsed) {
-      await sleep(intervalMs)
+      await this.#clock.sleep(intervalMs)
       signal.throwIfAborted()
-      const elapsedMs = performance.now() - began
+      const elapsedMs = this.#clock.elapsed() - began
       const maySend = elapsedMs < settleMs && isBusy()
       const working = [...this.unsettled].find(({ replica }) => isEligible(replica))
       const left = (await this.#deliverWaiting(isEligible)) ?? working
@@ -96,7 +99,7 @@ export class Queues {
     while (this.#isEligible !== undefined) {
       await this.#deliverWaiting(this.#isEligible)
       const { signal } = this.#wakeup
-      await sleep(intervalMs, undefined, { signal }).catch(() => undefined)
+      await this.#clock.sleep(intervalMs, { signal }).catch(() => undefined)
     }
   }
 

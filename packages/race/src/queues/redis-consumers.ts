@@ -1,3 +1,4 @@
+import { type InterruptibleClock, setAlarm } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
 import type { Settings } from '../file/settings.ts'
 import type { Command, Connection } from '../proxy/connection.ts'
@@ -6,17 +7,14 @@ import type { Listener } from '../stores/rabbitmq/listeners.ts'
 import type { RedisQueues } from '../stores/redis/redis-queues.ts'
 import type { Consumer, Delivery, Offer } from '../offer.ts'
 
-/** Beyond this, a timer fires at once. */
-const timerMsMax = 2 ** 31 - 1
-
 /** The threads of one replica that read one queue. */
 interface Readers {
   readonly id: string
   readonly replica: number
   readonly read: QueueRead
   latest: Command
-  /** The blocking reads that are held, with the timers of their timeouts. */
-  readonly waiting: Map<Command, NodeJS.Timeout>
+  /** The blocking reads that are held, each with the function that clears its timeout. */
+  readonly waiting: Map<Command, () => void>
   /** The deliveries whose threads have not asked again. */
   readonly unsettled: { readonly connection: Connection; settle(): void }[]
   /** The threads whose wait has ended without a message, and that have not asked again. */
@@ -38,6 +36,7 @@ interface Readers {
 export class RedisConsumers {
   readonly #queues: RedisQueues
   readonly #settings: Pick<Settings, 'settleMs' | 'requestTimeoutMs'>
+  readonly #clock: InterruptibleClock
   readonly #signal: AbortSignal
   readonly #readers = new Map<string, Readers>()
   /** The shapes of the blocking reads that consumers send, as opposed to requests. */
@@ -46,9 +45,15 @@ export class RedisConsumers {
   readonly #taken = new WeakMap<Command, () => void>()
   readonly #rewinds: (() => Promise<void>)[] = []
 
-  constructor(queues: RedisQueues, settings: Settings, signal: AbortSignal) {
+  constructor(
+    queues: RedisQueues,
+    settings: Settings,
+    clock: InterruptibleClock,
+    signal: AbortSignal,
+  ) {
     this.#queues = queues
     this.#settings = settings
+    this.#clock = clock
     this.#signal = signal
   }
 
@@ -89,7 +94,7 @@ export class RedisConsumers {
     if (isBlocking) {
       this.#shapes.add(statement.shape)
       this.#noteReturn(readers, command.connection)
-    } else readers.emptyAt = performance.now()
+    } else readers.emptyAt = this.#clock.elapsed()
     if (!isBlocking && !readers.isSteady) return false
     this.#taken.set(command, () => this.#endWait(readers, command))
     if (readers.onRead !== undefined) readers.onRead(command)
@@ -99,7 +104,7 @@ export class RedisConsumers {
         this.#endWait(readers, command)
         queueRead.answerEmpty()
       }
-      readers.waiting.set(command, setTimeout(timeOut, Math.min(queueRead.waitMs, timerMsMax)))
+      readers.waiting.set(command, setAlarm(this.#clock, queueRead.waitMs, timeOut))
     }
     return true
   }
@@ -195,7 +200,11 @@ export class RedisConsumers {
     const [waiting] = readers.waiting.keys()
     if (waiting !== undefined) readers.onRead?.(waiting)
     try {
-      await endsWithin(done, { timeoutMs: this.#settings.requestTimeoutMs, signal: this.#signal })
+      await endsWithin(done, {
+        timeoutMs: this.#settings.requestTimeoutMs,
+        clock: this.#clock,
+        signal: this.#signal,
+      })
     } finally {
       readers.onRead = undefined
     }
@@ -214,16 +223,16 @@ export class RedisConsumers {
     if (!readers.waiting.has(command)) return
     this.#stopWaiting(readers, command)
     readers.returning++
-    readers.emptyAt = performance.now()
+    readers.emptyAt = this.#clock.elapsed()
   }
 
   #stopWaiting({ waiting }: Readers, command: Command): void {
-    clearTimeout(waiting.get(command))
+    waiting.get(command)?.()
     waiting.delete(command)
   }
 
   #wasEmptyRecently({ emptyAt }: Readers): boolean {
-    return performance.now() - emptyAt < this.#settings.settleMs
+    return this.#clock.elapsed() - emptyAt < this.#settings.settleMs
   }
 
   #isGone(readers: Readers): boolean {

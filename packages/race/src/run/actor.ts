@@ -1,3 +1,4 @@
+import type { Clock } from '@lockstep/process'
 import type { RaceResponse } from '../file/settings.ts'
 import type { Command } from '../proxy/connection.ts'
 import type { Delivery } from '../offer.ts'
@@ -40,6 +41,7 @@ export class Actor {
   hasTimedOut = false
   /** The code that it runs, such as a route. */
   readonly #entry: string
+  readonly #clock: Clock
   /** The commands that are not done, each with its place in the default order. */
   readonly #open = new Map<Command, number>()
   readonly #occurrences = new Map<string, number>()
@@ -48,11 +50,17 @@ export class Actor {
   #besideEnd = ''
   #doneCount = 0
 
-  constructor(role: Actor['role'], index: number, replica: Replica, entry: string) {
+  constructor(role: Actor['role'], index: number, replica: Replica, entry: string, clock: Clock) {
+    this.#clock = clock
     this.role = role
     this.index = index
     this.replica = replica
     this.#entry = entry.replaceAll(/\d+/g, '#')
+  }
+
+  /** The time since `activeAt`. */
+  get idleMs(): number {
+    return this.#clock.elapsed() - this.activeAt
   }
 
   get open(): readonly Command[] {
@@ -132,7 +140,7 @@ export class Actor {
   }
 
   touch(): void {
-    this.activeAt = performance.now()
+    this.activeAt = this.#clock.elapsed()
     this.isSilent = false
   }
 
@@ -170,7 +178,7 @@ export class Actor {
 
   #noteTimeout(): void {
     const isHeld = this.owesResponse && this.open.some(({ state }) => state === 'held')
-    this.hasTimedOut ||= isHeld && performance.now() - this.activeAt > timeoutMsMin
+    this.hasTimedOut ||= isHeld && this.idleMs > timeoutMsMin
   }
 }
 

@@ -6,7 +6,7 @@ import type { Profile } from './profile.ts'
 const parkedMs = 40
 
 export function isParked(actor: Actor): boolean {
-  return actor.open.length > 0 && !actor.isAhead && performance.now() - actor.activeAt > parkedMs
+  return actor.open.length > 0 && !actor.isAhead && actor.idleMs > parkedMs
 }
 
 /**

@@ -33,9 +33,9 @@ export class CycleDetector {
   }
 
   /** Returns whether it repeats a recent statement, with the same reply. */
-  record(statement: Statement, reply: Reply | undefined): boolean {
+  record(statement: Statement, reply: Reply | undefined, at: number): boolean {
     const [text, outline] = [masked(statement), outlineOf(reply)]
-    const attempt = { statement, text, outline, at: performance.now() }
+    const attempt = { statement, text, outline, at }
     const isRepeat = this.#attempts.slice(-cycleLengthMax).some((one) => isSame(one, attempt))
     this.#attempts.push(attempt)
     return isRepeat

@@ -174,7 +174,7 @@ export class Deliveries {
     log.addDelivery(worker, delivery, keepsCopy)
     void delivery.settled?.then(() => {
       if (!worker.isSilent && worker.open.length === 0 && worker.state === 'active')
-        profile.thinkTimes.recordGap(worker.point, '', performance.now() - worker.activeAt)
+        profile.thinkTimes.recordGap(worker.point, '', worker.idleMs)
       worker.settle()
       gate.activeAt = this.#run.progressAt = worker.activeAt
       gate.releaseDeferred()
@@ -189,15 +189,16 @@ export class Deliveries {
     const keys = (await this.#injector.expiring()).filter((key) => names.includes(key))
     await this.#injector.expire(worker, keys)
     await wakeup.sleep(context.settings.settleMs / rounds.max)
-    this.#run.progressAt = performance.now()
+    this.#run.progressAt = context.clock.elapsed()
   }
 
   #add(key: string | DelayedMessage, job: Pending['job'], stepped: Actor | undefined): void {
     const [gate] = this.#gates
     if (gate === undefined) return
     const shape = 'shape' in job ? job.shape : job.statement.shape
-    const worker = new Actor('worker', freeWorkerIndex(this.#run), gate.replica, shape)
-    this.#run.context.profile.deliveries.add(shape)
+    const { clock, profile } = this.#run.context
+    const worker = new Actor('worker', freeWorkerIndex(this.#run), gate.replica, shape, clock)
+    profile.deliveries.add(shape)
     this.#run.actors.push(worker)
     this.#pending.set(key, { worker, job })
     for (const causes of this.#causes.values())

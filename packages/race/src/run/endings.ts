@@ -1,3 +1,4 @@
+import type { Clock } from '@lockstep/process'
 import { digestOf } from '../proxy/text.ts'
 import type { Actor } from './actor.ts'
 
@@ -21,7 +22,12 @@ export class Endings {
   /** By point, the wait that a late statement has shown to be necessary. */
   readonly #lateMs = new Map<string, number>()
   readonly #pids = new Set<number | undefined>()
+  readonly #clock: Clock
   #recent: readonly Ending[] = []
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
 
   /** The least time for which an actor must be silent before it counts as ended. */
   waitMs(actor: Actor, settleMs: number): number {
@@ -56,13 +62,13 @@ export class Endings {
     // The wait stays below `settleMs`, because the other actors' statements are held meanwhile, and may time out.
     const ending = this.#within(settleMs / 2).findLast(fits)
     if (ending === undefined) return false
-    const lateMs = performance.now() - ending.at
+    const lateMs = this.#clock.elapsed() - ending.at
     this.#lateMs.set(ending.point, Math.max(2 * lateMs, this.#lateMs.get(ending.point) ?? 0))
     return true
   }
 
   #within(ms: number): readonly Ending[] {
-    return this.#recent.filter(({ at }) => performance.now() - at < ms)
+    return this.#recent.filter(({ at }) => this.#clock.elapsed() - at < ms)
   }
 
   #shouldContinue(actor: Actor): boolean {

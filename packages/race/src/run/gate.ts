@@ -101,13 +101,14 @@ export class Gate {
       this.#owners.delete(connection)
     const actor = this.actors.find(({ open }) => open.includes(command))
     if (actor !== undefined) this.#complete(command, actor)
-    else if (this.#run.context.profile.isUnheld(statement)) this.activeAt = performance.now()
+    else if (this.#run.context.profile.isUnheld(statement))
+      this.activeAt = this.#run.context.clock.elapsed()
     else if (this.#mode === 'ordering') this.#completeBackground(command)
     this.#run.wakeup.notify()
   }
 
   onEvent({ threadId }: Connection, event: 'open' | 'login' | 'close' | 'message'): void {
-    this.activeAt = performance.now()
+    this.activeAt = this.#run.context.clock.elapsed()
     if (event === 'close' && threadId !== undefined) this.closedThreads.add(threadId)
     if (event === 'message' && this.#mode === 'ordering' && !this.actors.some(isThinking))
       this.#startWorker('message')
@@ -167,7 +168,7 @@ export class Gate {
 
   #passBackground(command: Command, known: BackgroundStatement): void {
     const { actors } = this
-    this.#pollsSentAt.set(command, performance.now())
+    this.#pollsSentAt.set(command, this.#run.context.clock.elapsed())
     // If the request goes on without it, it was indeed a timer's.
     const isOnTrial =
       this.#run.isSerial &&
@@ -216,7 +217,7 @@ export class Gate {
     const { profile } = context
     const { statement, connection } = command
     const { last, open } = actor
-    const gapMs = performance.now() - actor.activeAt
+    const gapMs = actor.idleMs
     if (actor.index < 0) this.#admitWorker(actor)
     if (open.length === 0 && !actor.isSilent) {
       profile.thinkTimes.recordGap(actor.point, statement.shape, gapMs)
@@ -250,7 +251,7 @@ export class Gate {
     actor.complete(command)
     this.activeAt = actor.activeAt
     this.#run.log.complete(command)
-    if (isScriptMissing(command) || actor.cycles.record(statement, reply)) return
+    if (isScriptMissing(command) || actor.cycles.record(statement, reply, actor.activeAt)) return
     this.#run.progressAt = actor.activeAt
     for (const other of this.#run.actors)
       if (other !== actor && mayAffect(statement, other)) other.cycles.invalidate()
@@ -298,7 +299,7 @@ export class Gate {
   }
 
   #startWorker(entry: string, poll?: Command): Actor {
-    const worker = new Actor('worker', -1, this.replica, entry)
+    const worker = new Actor('worker', -1, this.replica, entry, this.#run.context.clock)
     for (const actor of this.actors)
       if (actor.role === 'worker' && actor.open.length === 0 && !actor.owesResponse) actor.end()
     worker.start()

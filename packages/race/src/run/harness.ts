@@ -1,4 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises'
+import type { InterruptibleClock } from '@lockstep/process'
+import { Deadline } from '@lockstep/process/async'
 import type { RaceResponse, Settings } from '../file/settings.ts'
 import type { Span, Timing } from './times.ts'
 import type { Eligibility } from '../queues/queues.ts'
@@ -21,8 +22,9 @@ const setupTailMs = 300
 export class Harness implements RunContext {
   readonly settings: Settings
   readonly deployment: Deployment
+  readonly clock: InterruptibleClock
   readonly signal: AbortSignal
-  readonly profile: Profile = new Profile()
+  readonly profile: Profile
   readonly timerWrites: TimerWrites = new TimerWrites()
   readonly doubts: RaceDoubt[] = []
   /** Whether the replicas restart before each run. */
@@ -43,13 +45,15 @@ export class Harness implements RunContext {
     this.#searchBeganAt = beganAt
     this.settings = settings
     this.deployment = deployment
+    this.clock = deployment.clock
+    this.profile = new Profile(this.clock)
     this.signal = signal
     this.isRestarting = settings.restart
   }
 
   /** For the latest run, up to now. */
   get timing(): Timing {
-    const run = { from: this.#runBeganAt, to: Date.now() }
+    const run = { from: this.#runBeganAt, to: this.clock.wall() }
     return { searchBeganAt: this.#searchBeganAt, setup: this.#setupSpan, run }
   }
 
@@ -92,10 +96,10 @@ export class Harness implements RunContext {
     await this.#reset()
     const run = this.#begin(options)
     try {
-      this.#runBeganAt = Date.now()
+      this.#runBeganAt = this.clock.wall()
       const hasEnded = await run.play()
       this.#needsReplica = run.needsReplica
-      this.playedMs = Date.now() - this.#runBeganAt
+      this.playedMs = this.clock.wall() - this.#runBeganAt
       return await inspect(run, hasEnded)
     } finally {
       await run.close()
@@ -107,11 +111,14 @@ export class Harness implements RunContext {
     const responses: RaceResponse[] = []
     for (const request of this.settings.after) {
       run.open()
-      const signal = AbortSignal.any([
-        this.signal,
-        AbortSignal.timeout(this.settings.requestTimeoutMs),
-      ])
-      responses.push((await run.survivor?.send(request, signal)) ?? noResponse)
+      const deadline = new Deadline({
+        timeoutMs: this.settings.requestTimeoutMs,
+        late: () => new Error('No response'),
+        clock: this.clock,
+        signal: this.signal,
+      })
+      responses.push((await run.survivor?.send(request, deadline.signal)) ?? noResponse)
+      deadline.clear()
       await this.#drain(run.isServing)
     }
     return responses
@@ -218,18 +225,18 @@ export class Harness implements RunContext {
     if (!hasSetup || pids === this.#setUpPids) return this.#initial?.restore(this.#isKept)
     this.#previous = undefined
     await this.#beforeSetup?.restore(this.#isKept)
-    const from = Date.now()
+    const from = this.clock.wall()
     await deployment.stores.withSameIds(this.#isKept, async () => {
       deployment.queues.deliverFreely(this.#isOwn)
       await deployment.setUp(settings, async () => {
         await this.#drain()
         deployment.queues.deliverFreely(this.#isOwn)
       })
-      await sleep(Math.min(setupTailMs, settings.settleMs))
+      await this.clock.sleep(Math.min(setupTailMs, settings.settleMs))
       await this.#drain()
     })
     this.#initial = await deployment.stores.snapshot()
-    this.#setupSpan = { from, to: Date.now() }
+    this.#setupSpan = { from, to: this.clock.wall() }
     this.#setUpPids = pids
   }
 }

@@ -88,7 +88,7 @@ export class Injector {
   }
 
   #wakeAll(): void {
-    this.#run.progressAt = performance.now()
+    this.#run.progressAt = this.#run.context.clock.elapsed()
     for (const { cycles } of this.#run.actors) cycles.invalidate()
   }
 }

@@ -27,7 +27,7 @@ export async function stoppedConsumer(
   const { deployment, settings } = context
   const absent = (): readonly Listener[] =>
     isSerial ? [] : absentConsumers(context).filter(({ replica }) => isServing(replica))
-  const leftMs = progressAt + settings.requestTimeoutMs - performance.now()
+  const leftMs = progressAt + settings.requestTimeoutMs - context.clock.elapsed()
   await wakeup.until(() => absent().length === 0, leftMs)
   return absent().find(({ replica: index }) => {
     const replica = deployment.replicas[index]
@@ -51,9 +51,6 @@ export async function stoppedListeners(
 ): Promise<readonly Listener[]> {
   const missing = (): readonly Listener[] =>
     missingListeners(context).filter(({ replica }) => counts(replica))
-  await new Wakeup(context.signal).until(
-    () => missing().length === 0,
-    context.settings.requestTimeoutMs,
-  )
+  await new Wakeup(context).until(() => missing().length === 0, context.settings.requestTimeoutMs)
   return missing()
 }

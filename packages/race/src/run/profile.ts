@@ -1,3 +1,4 @@
+import type { Clock } from '@lockstep/process'
 import type { Statement } from '../statement.ts'
 import { Endings } from './endings.ts'
 import { ParallelPairs } from './parallel-pairs.ts'
@@ -19,7 +20,7 @@ export interface BackgroundStatement {
 /** What the runs so far have shown about the service. Statements are known by their shapes. */
 export class Profile {
   readonly thinkTimes: ThinkTimes = new ThinkTimes()
-  readonly endings: Endings = new Endings()
+  readonly endings: Endings
   readonly parallelPairs: ParallelPairs = new ParallelPairs()
   readonly background: Map<string, BackgroundStatement> = new Map()
   /** The steps that two runs of some order sent equally often. */
@@ -53,6 +54,10 @@ export class Profile {
   readonly #read = new Set<string>()
   readonly #written = new Set<string>()
   #revision = 0
+
+  constructor(clock: Clock) {
+    this.endings = new Endings(clock)
+  }
 
   /** It rises when earlier runs took the wrong statements for steps, so that the search must begin again. */
   get revision(): number {

@@ -1,3 +1,4 @@
+import type { Clock } from '@lockstep/process'
 import type { Command } from '../proxy/connection.ts'
 import { type Actor, isUnawaited } from './actor.ts'
 import type { Gate } from './gate.ts'
@@ -15,6 +16,7 @@ const propagationMs = 2
 /** Waits between two steps until nothing moves: each actor is held, blocked in a server, silent or over. */
 export class Quiescence {
   readonly #run: RunState
+  readonly #clock: Clock
   readonly #gates: readonly Gate[]
   /** Since when each poller has had something new to find. */
   readonly #pollsDue = new Map<string, number>()
@@ -26,6 +28,7 @@ export class Quiescence {
   constructor(run: RunState, gates: readonly Gate[], findMessages?: () => Promise<void>) {
     this.#findMessages = findMessages
     this.#run = run
+    this.#clock = run.context.clock
     this.#gates = gates
   }
 
@@ -40,12 +43,12 @@ export class Quiescence {
 
   async #awaitRest(): Promise<boolean> {
     const { wakeup } = this.#run
-    const began = performance.now()
+    const began = this.#clock.elapsed()
     let waitedAt = began
     this.#workersDue.clear()
     while (!isOverdue(this.#run)) {
       // A request may wait for the worker of its own message.
-      if (this.#run.isSerial && performance.now() - waitedAt > firstSilenceMs)
+      if (this.#run.isSerial && this.#clock.elapsed() - waitedAt > firstSilenceMs)
         await this.#findMessages?.()
       const count = wakeup.count
       const remainingMs = Math.max(...this.#gates.map((gate) => this.#remainingMs(gate)))
@@ -53,14 +56,14 @@ export class Quiescence {
       const hasClosed = this.#gates.some(({ closedThreads }) => closedThreads.size > 0)
       if (remainingMs <= 0 && sent.length === 0 && !hasClosed) return true
       // Most statements are done before the server need be asked.
-      const isDue = remainingMs <= 0 && performance.now() - waitedAt >= 1
+      const isDue = remainingMs <= 0 && this.#clock.elapsed() - waitedAt >= 1
       if (isDue && (await this.#areBlocked(sent)) && count === wakeup.count) {
         for (const command of sent) this.#run.log.markWaiting(command)
         return true
       }
       if (count === wakeup.count)
-        await wakeup.next(Math.max(remainingMs, (performance.now() - began) / 8))
-      if (count !== wakeup.count) waitedAt = performance.now()
+        await wakeup.next(Math.max(remainingMs, (this.#clock.elapsed() - began) / 8))
+      if (count !== wakeup.count) waitedAt = this.#clock.elapsed()
     }
     return false
   }
@@ -99,7 +102,7 @@ export class Quiescence {
   #remainingMs(gate: Gate): number {
     if (gate.mode === 'crashed' || !gate.replica.isRunning) return 0
     const { profile } = this.#run.context
-    const now = performance.now()
+    const now = this.#clock.elapsed()
     const idle = gate.actors.filter(({ open }) => open.length === 0)
     const thinkingMs = Math.max(0, ...idle.map((actor) => this.#thinkingMs(actor, gate)))
     if (thinkingMs > 0) return thinkingMs
@@ -130,7 +133,7 @@ export class Quiescence {
   #awaitsParallel(actor: Actor): boolean {
     const { parallelPairs, background } = this.#run.context.profile
     return (
-      performance.now() - actor.activeAt < firstSilenceMs &&
+      actor.idleMs < firstSilenceMs &&
       parallelPairs.missingOf(actor).some((shape) => !background.has(shape))
     )
   }
@@ -139,7 +142,7 @@ export class Quiescence {
     const { context, isSerial, isDebugging } = this.#run
     const { thinkTimes, endings } = context.profile
     if (actor.isSilent) return 0
-    const elapsedMs = performance.now() - this.#awaitedSince(actor)
+    const elapsedMs = this.#clock.elapsed() - this.#awaitedSince(actor)
     if (actor.owesResponse && isSerial) {
       if (elapsedMs > 3 * firstSilenceMs && gate.replica.isComputing() !== true)
         gate.promoteDeferred(actor)
@@ -187,7 +190,7 @@ export class Quiescence {
       .filter(
         ({ statement }) => hasEndedJob || statement.reads.some((name) => written.includes(name)),
       )
-    for (const { statement } of due) this.#pollsDue.set(statement.shape, performance.now())
+    for (const { statement } of due) this.#pollsDue.set(statement.shape, this.#clock.elapsed())
     if (hasEndedJob)
       for (const gate of this.#gates) if (gate.replica === actor.replica) gate.releaseDeferred()
     return due.length > 0
@@ -208,7 +211,7 @@ export class Quiescence {
     return [...this.#pollsDue].some(
       ([shape, since]) =>
         (polledAt.get(shape) ?? 0) < since &&
-        performance.now() - since < settleMs &&
+        this.#clock.elapsed() - since < settleMs &&
         !isBehindStep(shape),
     )
   }

@@ -1,3 +1,4 @@
+import type { InterruptibleClock } from '@lockstep/process'
 import type { Settings } from '../file/settings.ts'
 import type { RaceDoubt } from '../result.ts'
 import type { Deployment } from '../service/deployment.ts'
@@ -11,6 +12,8 @@ import type { Wakeup } from './wakeup.ts'
 export interface RunContext {
   readonly settings: Settings
   readonly deployment: Deployment
+  /** The only source of time for the code that decides. */
+  readonly clock: InterruptibleClock
   readonly profile: Profile
   readonly timerWrites: TimerWrites
   readonly signal: AbortSignal
@@ -55,5 +58,5 @@ export function noteSharedConnection(run: RunState, shape: string, areCrowded: b
 
 /** Whether the service has made no progress for too long. */
 export function isOverdue({ context, progressAt, isDebugging }: RunState): boolean {
-  return !isDebugging && performance.now() - progressAt > context.settings.requestTimeoutMs
+  return !isDebugging && context.clock.elapsed() - progressAt > context.settings.requestTimeoutMs
 }

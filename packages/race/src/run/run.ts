@@ -1,3 +1,4 @@
+import type { Clock } from '@lockstep/process'
 import type { RaceFault, RaceResponse } from '../file/settings.ts'
 import type { RaceBreakpoint } from '../options.ts'
 import type { Command } from '../proxy/connection.ts'
@@ -55,6 +56,7 @@ export class Run {
   /** Why it ended early, if a queue is to blame. */
   queueFailure: QueueFailure | undefined
   readonly #options: RunOptions
+  readonly #clock: Clock
   readonly #state: RunState
   readonly #requests: readonly Actor[]
   readonly #gates: readonly Gate[]
@@ -70,20 +72,21 @@ export class Run {
   #pause: { readonly actor: Actor; endsAt?: number } | undefined
 
   constructor(context: RunContext, options: RunOptions) {
-    const { settings, deployment } = context
+    const { settings, deployment, clock } = context
     const all = settings.requests.flatMap((request, index) => {
       const replica = deployment.replicas[index % settings.replicas]
-      return replica ? [new Actor('request', index, replica, lineOf(request))] : []
+      return replica ? [new Actor('request', index, replica, lineOf(request), clock)] : []
     })
     this.#options = options
+    this.#clock = clock
     this.#requests = options.order?.flatMap((index) => all[index] ?? []) ?? all
     this.#state = {
       context,
       isSerial: options.order !== undefined,
       actors: [...this.#requests],
       log: new StepLog(),
-      wakeup: new Wakeup(context.signal),
-      progressAt: performance.now(),
+      wakeup: new Wakeup(context),
+      progressAt: this.#clock.elapsed(),
       isDebugging: false,
       isExploratory: false,
       needsReplica: false,
@@ -229,9 +232,9 @@ export class Run {
     const state = this.#state
     const isIdle = (index: number): boolean =>
       this.isServing(index) && this.#gates[index]?.actors.length === 0
-    const began = performance.now()
+    const began = this.#clock.elapsed()
     const [stopped] = await stoppedListeners(state.context, isIdle)
-    state.progressAt += performance.now() - began
+    state.progressAt += this.#clock.elapsed() - began
     if (stopped !== undefined)
       this.queueFailure = { type: 'stopped-listener', queue: stopped.queue }
     return stopped === undefined
@@ -257,7 +260,7 @@ export class Run {
     if (due === undefined || due.fault === 'retry' || moves.some(isThere)) return moves
     if (moves.every(({ isSpinning }) => isSpinning)) return moves
     await wakeup.until(() => current().some(isThere), context.settings.settleMs)
-    this.#state.progressAt = performance.now()
+    this.#state.progressAt = this.#clock.elapsed()
     await this.#findMessages()
     return current()
   }
@@ -296,10 +299,13 @@ export class Run {
 
   async #inspect(inspector: Inspector, { by, command }: ActorMove): Promise<void> {
     if (inspector.suspendsExpiry) await this.#injector.suspendExpiry()
-    const began = performance.now()
+    const began = this.#clock.elapsed()
     await inspector.beforeStep(by, command, this.steps)
     const state = this.#state
-    state.progressAt = Math.min(performance.now(), state.progressAt + performance.now() - began)
+    state.progressAt = Math.min(
+      this.#clock.elapsed(),
+      state.progressAt + this.#clock.elapsed() - began,
+    )
   }
 
   async #delays(moves: readonly ActorMove[]): Promise<readonly RaceFault[]> {
@@ -360,7 +366,7 @@ export class Run {
       wakeup.notify()
       if (!actor.owesResponse || isRetry !== this.retried.has(actor.index)) return
       if (!actor.isSilent && actor.open.length === 0)
-        context.profile.thinkTimes.recordGap(actor.point, '', performance.now() - actor.activeAt)
+        context.profile.thinkTimes.recordGap(actor.point, '', actor.idleMs)
       actor.respond(response)
       gate.activeAt = this.#state.progressAt = actor.activeAt
       gate.releaseDeferred()
@@ -374,11 +380,11 @@ export class Run {
     const others = moves.filter(({ by }) => by !== pause?.actor)
     if (pause === undefined || others.some(({ isSpinning }) => !isSpinning)) return false
     if (!state.actors.some((actor) => actor !== pause.actor && actor.owesResponse)) return false
-    pause.endsAt ??= performance.now() + pauseMsOf(state.context.settings)
-    if (performance.now() > pause.endsAt) return false
+    pause.endsAt ??= this.#clock.elapsed() + pauseMsOf(state.context.settings)
+    if (this.#clock.elapsed() > pause.endsAt) return false
     if (others[0] !== undefined) this.#take(others[0])
     await state.wakeup.sleep(idleMs)
-    state.progressAt = performance.now()
+    state.progressAt = this.#clock.elapsed()
     return true
   }
 
@@ -450,7 +456,7 @@ export class Run {
         Math.max(probeMs, profile.irregular.size > 0 ? settings.settleMs : 0),
       )
       gate.switchTo('ordering')
-      state.progressAt = performance.now()
+      state.progressAt = this.#clock.elapsed()
     }
     if (breakpoint === undefined) return
     await this.#injector.suspendExpiry()

@@ -1,11 +1,20 @@
+import type { InterruptibleClock } from '@lockstep/process'
+import { Wakeup as Sleeper } from '@lockstep/process/internal'
+
+/** Not every condition has an event, such as a thread that stops computing. */
+const sleepMsMax = 50
+
 /** Lets one loop sleep until something happens. Each wait rejects once the signal has aborted. */
 export class Wakeup {
+  readonly #clock: InterruptibleClock
   readonly #signal: AbortSignal
-  #wake: (() => void) | undefined
+  readonly #sleeper: Sleeper
   #count = 0
 
-  constructor(signal: AbortSignal) {
+  constructor({ clock, signal }: { clock: InterruptibleClock; signal: AbortSignal }) {
+    this.#clock = clock
     this.#signal = signal
+    this.#sleeper = new Sleeper(clock)
   }
 
   /** How many events there have been. */
@@ -15,26 +24,20 @@ export class Wakeup {
 
   notify(): void {
     this.#count++
-    this.#wake?.()
+    this.#sleeper.notify()
   }
 
   /** Resolves at the next event, and after `ms` at the latest. */
   async next(ms: number): Promise<void> {
-    let timer: NodeJS.Timeout | undefined
-    await new Promise<void>((resolve) => {
-      this.#wake = resolve
-      // After a stall of this process, timers run before sockets are read. That must not look like silence.
-      timer = setTimeout(() => setImmediate(resolve), Math.max(0, Math.min(ms, 50)))
-    })
-    clearTimeout(timer)
+    await this.#sleeper.sleep(Math.max(1, Math.min(ms, sleepMsMax)))
     this.#signal.throwIfAborted()
   }
 
   /** Returns whether the condition came true in time. */
   async until(condition: () => boolean, ms: number): Promise<boolean> {
-    const deadline = performance.now() + ms
-    while (!condition() && performance.now() < deadline)
-      await this.next(deadline - performance.now())
+    const deadline = this.#clock.elapsed() + ms
+    while (!condition() && this.#clock.elapsed() < deadline)
+      await this.next(deadline - this.#clock.elapsed())
     return condition()
   }
 

@@ -108,12 +108,12 @@ export class Search {
     const { settings, deployment } = harness
     const expiring = await deployment.stores.expiring(settings.expireMs + 2 * pauseMsOf(settings))
     const pruning = new Pruning(this.#frontier, deployment.stores.footprint, settings, expiring)
-    const began = performance.now()
-    while (performance.now() - began < timeLimitMs && this.#counts.stuck < stuckMax) {
+    const began = this.#harness.clock.elapsed()
+    while (this.#harness.clock.elapsed() - began < timeLimitMs && this.#counts.stuck < stuckMax) {
       const plan = this.#frontier.take()
       if (plan === undefined) break
       const trial = await this.#follow(plan)
-      this.#searchMs = performance.now() - began
+      this.#searchMs = this.#harness.clock.elapsed() - began
       await this.#assess(trial)
       if (this.#violation !== undefined || this.isOutdated || harness.isDistorted) return
       await pruning.add(trial.hasFollowedPlan ? trial.branches : [], trial.steps)
@@ -131,9 +131,9 @@ export class Search {
 
   async #replay(plan: RacePlan): Promise<void> {
     const { breakpoint } = this.#options
-    const began = performance.now()
+    const began = this.#harness.clock.elapsed()
     const trial = await this.#followSaved(plan)
-    this.#searchMs = performance.now() - began
+    this.#searchMs = this.#harness.clock.elapsed() - began
     await this.#assess(trial)
     if (breakpoint === undefined || this.isOutdated) return
     const { length } = (this.#finding ?? trial).steps

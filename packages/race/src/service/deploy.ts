@@ -1,4 +1,5 @@
 import type { Settings } from '../file/settings.ts'
+import { realClock } from '../processes/real-clock.ts'
 import { RenewalScripts } from '../proxy/redis/renewal.ts'
 import { Queues } from '../queues/queues.ts'
 import { RedisConsumers } from '../queues/redis-consumers.ts'
@@ -34,11 +35,12 @@ export async function deploy(
       { cleanup, signal, timeoutMs: serverStartMsMax },
       failure,
     )
-    const consumers = servers.redis && new RedisConsumers(servers.redis.queues, settings, signal)
-    const queues = new Queues(consumers, servers.rabbitmq, failure)
+    const { redis } = servers
+    const consumers = redis && new RedisConsumers(redis.queues, settings, realClock, signal)
+    const queues = new Queues(consumers, servers.rabbitmq, realClock, failure)
     cleanup.defer(() => queues.hold())
     queues.deliverFreely(() => true)
-    if (isDirect) servers.redis?.adopt(undefined)
+    if (isDirect) redis?.adopt(undefined)
     if (isDirect) servers.mysql.footprint.assumeWritten(['*'])
     observations.isolation = await ServerIsolation.read(servers.mysql.address, settings.mysql)
     const context: ReplicaContext = {
@@ -56,9 +58,7 @@ export async function deploy(
       sessions: new Map(),
     }
     const replicas: ServiceReplica[] = []
-    const serverPorts = [servers.mysql, servers.redis, servers.rabbitmq].flatMap(
-      (one) => one?.address.port ?? [],
-    )
+    const serverPorts = Object.values({ ...servers }).flatMap((one) => one?.address.port ?? [])
     cleanup.defer(() => guard.close())
     const addReplica = async (): Promise<void> => {
       const replica = await ServiceReplica.create(replicas.length, context)
@@ -71,6 +71,7 @@ export async function deploy(
       await replicas.at(-1)?.start()
     }
     return {
+      clock: realClock,
       stores: storesOf(servers, () => failure.signal.throwIfAborted()),
       queues,
       replicas,

@@ -1,3 +1,4 @@
+import type { InterruptibleClock } from '@lockstep/process'
 import type { RaceResponse, RequestSettings, Settings } from '../file/settings.ts'
 import type { Connection, ProxyListener } from '../proxy/connection.ts'
 import type { Queues } from '../queues/queues.ts'
@@ -27,6 +28,7 @@ export interface Replica {
 
 /** The servers with the schema and the initial keys, and the started replicas. */
 export interface Deployment {
+  readonly clock: InterruptibleClock
   readonly stores: Stores
   readonly queues: Queues
   readonly replicas: readonly Replica[]

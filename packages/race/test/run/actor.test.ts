@@ -9,7 +9,7 @@ const on = (connection, shape, kind) => ({
 const insert = on(own, 'insert', 'write')
 
 function pointAfter(...commands) {
-  const actor = new Actor('request', 0, {}, 'POST /order')
+  const actor = new Actor('request', 0, {}, 'POST /order', { elapsed: () => 0 })
   actor.start()
   for (const command of commands) actor.complete(command)
   return actor.point

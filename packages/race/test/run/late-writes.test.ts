@@ -1,16 +1,14 @@
-import { afterEach, expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { Actor } from '../../src/run/actor.ts'
 import { isActorsWrite, learnFromLate } from '../../src/run/late-writes.ts'
 import { Profile } from '../../src/run/profile.ts'
-
-afterEach(() => vi.restoreAllMocks())
 
 const settleMs = 2_000
 const update = { shape: 'update item', kind: 'write', reads: [], writes: ['item'] }
 
 /** A request of process 7 that has responded, and then read the stock. */
 function afterRead(stock) {
-  const actor = new Actor('request', 0, { pid: 7 }, 'POST /buy')
+  const actor = new Actor('request', 0, { pid: 7 }, 'POST /buy', { elapsed: () => 0 })
   actor.start()
   actor.response = { status: 200 }
   actor.complete({
@@ -22,8 +20,8 @@ function afterRead(stock) {
 
 /** A search in which the update has followed a stock of 1. */
 function learned(keep = () => false) {
-  const clock = vi.spyOn(performance, 'now').mockReturnValue(0)
-  const profile = new Profile()
+  const clock = { nowMs: 0, elapsed: () => clock.nowMs }
+  const profile = new Profile(clock)
   profile.recordStep(update)
   profile.thinkTimes.recordGap(afterRead('1').point, update.shape, 1)
   profile.endings.recordStatement(afterRead('1'))
@@ -50,7 +48,7 @@ test.each([
     const context = learned()
     const { profile, clock } = context
     profile.endings.recordEnd(afterRead('0'), settleMs)
-    clock.mockReturnValue(lateMs)
+    clock.nowMs = lateMs
     expect(learnFromLate(update, pid, context)).toBe(waitMs > 0)
     expect(profile.revision).toBe(Number(waitMs > 0))
     expect(profile.endings.waitMs(afterRead('0'), settleMs)).toBe(waitMs)

@@ -20,7 +20,7 @@ const stepsOf = (statements, actor = 0) =>
 const anyRun = fc.array(fc.constantFrom(insert, select, update, audit, commit), { maxLength: 8 })
 
 function actorAt(last, ...held) {
-  const actor = new Actor('request', 0, {}, 'POST /order')
+  const actor = new Actor('request', 0, {}, 'POST /order', { elapsed: () => 0 })
   actor.start()
   if (last !== undefined) actor.complete({ statement: last })
   for (const one of held) actor.add({ statement: one, state: 'held' })

@@ -1,17 +1,15 @@
-import { afterEach, expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { Actor } from '../../src/run/actor.ts'
 import { Gate } from '../../src/run/gate.ts'
 import { Profile } from '../../src/run/profile.ts'
 import { Quiescence } from '../../src/run/quiescence.ts'
 import { StepLog } from '../../src/run/step-log.ts'
 
-afterEach(() => vi.restoreAllMocks())
-
 /** A replica whose pollers take turns every 100 ms of a mocked clock. Each finds a row, and leaves it alone. */
 function polling(shapes) {
   let now = 0
-  vi.spyOn(performance, 'now').mockImplementation(() => now)
-  const profile = new Profile()
+  const clock = { elapsed: () => now }
+  const profile = new Profile(clock)
   const statements = shapes.map((shape) => ({ shape, kind: 'read', reads: [], writes: [] }))
   const connection = { queue: [] }
   const poll = (statement, count) =>
@@ -21,7 +19,7 @@ function polling(shapes) {
     if (now % 100 === 0) poll(statements[(now / 100) % statements.length], 1)
   }
   const run = {
-    context: { profile, settings: { requestTimeoutMs: 15_000, settleMs: 1_000 } },
+    context: { clock, profile, settings: { requestTimeoutMs: 15_000, settleMs: 1_000 } },
     actors: [],
     log: new StepLog(),
     wakeup: { count: 0, notify() {}, next },
@@ -39,8 +37,9 @@ function polling(shapes) {
 test.each([[['jobs']], [['jobs', 'outbox']]])(
   'the pollers %j get their first wait, and do not prolong it',
   async (shapes) => {
-    expect(await polling(shapes).quiescence.reach(undefined)).toBe(true)
-    expect(performance.now()).toBeGreaterThanOrEqual(600)
+    const { run, quiescence } = polling(shapes)
+    expect(await quiescence.reach(undefined)).toBe(true)
+    expect(run.context.clock.elapsed()).toBeGreaterThanOrEqual(600)
   },
 )
 
@@ -50,19 +49,19 @@ test('a poller does not stall a run if its worker is known to think for longer t
   thinkTimes.recordSilence(run.actors[0].point, 600)
   thinkTimes.recordGap(run.actors[0].point, 'update jobs', 400)
   expect(await quiescence.reach(undefined)).toBe(true)
-  expect(performance.now()).toBeGreaterThanOrEqual(400)
+  expect(run.context.clock.elapsed()).toBeGreaterThanOrEqual(400)
 })
 
 test.each([false, true])(
   'a silent request is awaited for seconds only after a broken connection: %s',
   async (isBroken) => {
     const { run, quiescence } = polling(['jobs'])
-    const request = new Actor('request', 0, run.actors[0].replica, 'POST /buy')
+    const request = new Actor('request', 0, run.actors[0].replica, 'POST /buy', run.context.clock)
     request.start()
     request.complete({ statement: { shape: 'SET lock' }, reply: { type: 'closed' } })
     request.broken = isBroken ? request.last : undefined
     run.actors.push(request)
     expect(await quiescence.reach(undefined)).toBe(true)
-    expect(performance.now() > 3_000).toBe(isBroken)
+    expect(run.context.clock.elapsed() > 3_000).toBe(isBroken)
   },
 )
