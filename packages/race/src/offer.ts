@@ -3,7 +3,7 @@
  * is an offer, and the search decides when it is delivered, and to which replica. The worker then runs until it has
  * settled the delivery, as a request runs until its response.
  */
-import type { Connection } from './proxy/connection.ts'
+import type { Command, Connection } from './proxy/connection.ts'
 import type { Reply, Statement } from './statement.ts'
 
 /**
@@ -48,7 +48,9 @@ export interface Consumer {
 /** A message that a consumer has got. */
 export interface Delivery {
   readonly statement: Statement
-  readonly reply: Reply
+  /** A job's `poll` has none yet. It is still held, and becomes the worker's first step. */
+  readonly reply?: Reply
+  readonly poll?: Command
   /** Resolves when the consumer has acknowledged it, or waits for the next. A poller never tells. */
   readonly settled: Promise<void> | undefined
   /** Where its acknowledgement arrives, if that has a connection of its own. */

@@ -7,6 +7,10 @@ export interface RaceProgress {
   /** True while the file's `build` runs, which is the first part of `starting`. */
   readonly isBuilding?: boolean
   readonly schedules: number
+  /** The runs in which the requests came one after the other. */
+  readonly serialRuns?: number
+  /** How often a replica has been started again between two runs. */
+  readonly restarts?: number
   /** The schedules known to be left. Each one that runs can add more. */
   readonly queued: number
 }

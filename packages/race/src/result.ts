@@ -136,6 +136,10 @@ export interface RaceDoubt {
     | 'unclear-key'
     /** Only a race gives this response, which may be a refusal or a failure. Detail: the request and the response. See `tolerate`. */
     | 'unclear-response'
+    /** A run left work for a job that runs too seldom, or that takes it only after a delay. Detail: the job's query. */
+    | 'pending-work'
+    /** No run wrote a table that the invariant reads. Detail: those tables. */
+    | 'invariant-unreached'
     /** There is one request, and no fault applied. Detail: the request. */
     | 'nothing-to-order'
     /** Detail: the number of schedules known to be left. See `timeLimitMs` and `bound`. */

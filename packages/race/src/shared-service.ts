@@ -26,6 +26,7 @@ export async function shareService(widest: Settings, signal: AbortSignal): Promi
     async search(settings, options) {
       if (serviceOf(settings) !== serviceOf(widest) || settings.replicas > widest.replicas)
         throw new RangeError('The file needs another service than the shared one')
+      const limitFrom = realClock.elapsed()
       await initial.restore(settings.keep)
       const replicas = deployment.replicas.slice(0, settings.replicas)
       for (const replica of replicas) if (!replica.isRunning) await replica.start()
@@ -34,7 +35,11 @@ export async function shareService(widest: Settings, signal: AbortSignal): Promi
         replicas.push(...deployment.replicas.slice(replicas.length, replicas.length + 1))
       }
       const part = { ...deployment, replicas, addReplica }
-      return searchDeployment(settings, { deployment: part, observations, beganAt }, options)
+      return searchDeployment(
+        settings,
+        { deployment: part, observations, beganAt, limitFrom },
+        options,
+      )
     },
     close: () => deployment.close(),
   }

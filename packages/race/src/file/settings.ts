@@ -85,7 +85,7 @@ export interface Settings {
   readonly restart: boolean
   /** The most preemptions and faults of a schedule, together. 2 by default. */
   readonly bound: number
-  /** For the search alone. 300,000 by default. */
+  /** For the start, the serial runs and the schedules. 300,000 by default. */
   readonly timeLimitMs: number
   /** 600,000 by default. */
   readonly buildTimeoutMs: number

@@ -1,13 +1,14 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { RaceStep } from '../result.ts'
 import type { Harness } from '../run/harness.ts'
-import { isPeriodic, isRenewal } from '../run/periodic.ts'
+import { isRenewal } from '../run/periodic.ts'
 import { lineOf } from '../file/request-line.ts'
 import { noResponse } from '../run/replies.ts'
 import type { RunOptions } from '../run/run.ts'
 import { statementsIn } from '../run/step-log.ts'
 import type { Statement } from '../statement.ts'
 import { type Contents, rowsOf, touchedTables } from '../stores/stores.ts'
+import { expiriesOf } from './expiries.ts'
 import { outcomeOf } from './observe.ts'
 import { isMessageExpiry, meaningOf, type Outcome, textOf } from './outcome.ts'
 import { SerialOracle } from './serial-oracle.ts'
@@ -28,9 +29,11 @@ export class Calibration {
   runs = 0
   /** A serial order in which a queue failed. That ends the calibration. */
   failingOrder: readonly number[] | undefined
+  /** The service remembers earlier runs, and restarts would take too long. So no further run shows anything. */
+  keepsState = false
   readonly #harness: Harness
   #first: readonly SerialRun[] = []
-  #hasTriedExpiry = false
+  readonly #triedExpiries = new Set<string>()
 
   constructor(harness: Harness) {
     this.#harness = harness
@@ -63,8 +66,8 @@ export class Calibration {
     this.#noteRegularity(second)
     // A watchdog that fired in only one pass would pass for state in the process.
     if (profile.revision === revision) await this.#findWatchdogs()
-    if (profile.revision === revision) this.#checkState(second)
-    return profile.revision === revision && this.#checkRequests()
+    if (profile.revision === revision) await this.#checkState(second)
+    return profile.revision === revision && !this.keepsState && this.#checkRequests()
   }
 
   /** Runs another pass, which must end like the first. */
@@ -72,24 +75,28 @@ export class Calibration {
     const { profile } = this.#harness
     const { revision } = profile
     const pass = (await this.#pass()) ?? []
-    if (profile.revision === revision) this.#checkState(pass)
+    if (profile.revision === revision) await this.#checkState(pass)
   }
 
-  /** Runs the orders again with keys and messages that expire between two requests. What that allows needs no race. */
-  async tryExpiry(): Promise<void> {
-    if (this.#hasTriedExpiry) return
-    this.#hasTriedExpiry = true
-    for (const { order } of this.#first)
-      for (const [position, expiresBefore] of order.entries()) {
-        const before = this.#first.find(
-          (run) => run.order.join() === order.slice(0, position).join(),
-        )
-        const hasKeys =
-          position > 0 && [...(before?.outcome.ttls.values() ?? [])].some((ttl) => ttl !== 'long')
-        if (!hasKeys && !before?.steps.some(isMessageExpiry)) continue
-        const run = await this.#run(order, { expiresBefore })
+  /** Runs the orders again, and lets expire between two requests what has expired in these steps. What that allows needs no race. */
+  async tryExpiry(steps: readonly RaceStep[]): Promise<void> {
+    const kinds = {
+      keys: steps.some(({ type }) => type === 'expire'),
+      messages: steps.some(isMessageExpiry),
+    }
+    for (const { order } of this.#first) {
+      const prefixes = order.map(
+        (_, length) =>
+          this.#first.find((run) => run.order.join() === order.slice(0, length).join())?.outcome,
+      )
+      for (const expiries of expiriesOf(order, prefixes, kinds)) {
+        const name = JSON.stringify([order, expiries])
+        if (this.#triedExpiries.has(name)) continue
+        this.#triedExpiries.add(name)
+        const run = await this.#run(order, { expiries })
         if (run !== undefined) this.oracle.addWithExpiry(order, run.outcome)
       }
+    }
   }
 
   #noteRegularity(pass: readonly SerialRun[]): void {
@@ -103,8 +110,8 @@ export class Calibration {
     }
   }
 
-  /** If a pass differs from the first, the replicas restart before each run from now on. */
-  #checkState(pass: readonly SerialRun[]): void {
+  /** If a pass differs from the first, only runs on fresh processes can still show a violation. */
+  async #checkState(pass: readonly SerialRun[]): Promise<void> {
     const harness = this.#harness
     const areSwapped = this.#first.map(({ steps }, index) =>
       harness.profile.parallelPairs.learn(steps, pass[index]?.steps ?? steps),
@@ -117,8 +124,10 @@ export class Calibration {
     // A job carries data across a reset, and has its own doubt.
     if (changes[0] === undefined || harness.timerWrites.ofJobs.size > 0) return
     harness.doubt('process-state', changes[0])
-    if (!harness.isRestarting) harness.profile.revise()
-    harness.isRestarting = true
+    if (harness.isRestarting) return
+    // Two passes, and as many runs again for the first schedules and their replays.
+    if (await harness.beginRestarts(4 * pass.length)) harness.profile.revise()
+    else this.keepsState = true
   }
 
   /** Short orders come first, because state in the process may show only after the longer ones. */
@@ -134,24 +143,7 @@ export class Calibration {
     return pass
   }
 
-  /**
-   * A request that stalls while polls are held may have sent one of them. But if it was merely slow, the polls may have
-   * taken its pool's last connection meanwhile. So a poll counts as a step only if the stall repeats.
-   */
-  async #run(order: readonly number[], options: RunOptions = {}): Promise<SerialRun | undefined> {
-    const harness = this.#harness
-    const { profile, settings } = harness
-    const confirmed = profile.alsoSteps
-    const run = await this.#play(order, options)
-    const suspected = profile.alsoSteps.filter((known) => !confirmed.includes(known))
-    if (run === undefined || suspected.length === 0) return run
-    for (const known of suspected) profile.demote(known)
-    // The polls that queued for a connection must drain.
-    await harness.watchIdle(settings.settleMs)
-    return this.#play(order, options)
-  }
-
-  #play(order: readonly number[], options: RunOptions): Promise<SerialRun | undefined> {
+  #run(order: readonly number[], options: RunOptions = {}): Promise<SerialRun | undefined> {
     const harness = this.#harness
     const { invariant } = harness.settings
     this.runs++
@@ -181,10 +173,10 @@ export class Calibration {
     )
     for (const stray of strays)
       if (isRenewal(stray)) profile.recordBackground(stray, 'watchdog')
-      else if (isPeriodic(stray, profile)) profile.recordBackground(stray, 'poller')
+      else if (profile.ofStartup.has(stray.shape)) profile.recordBackground(stray, 'poller')
     // A cache of data that never changes is harmless, and so is a table that is created on first use.
     return strays
-      .filter(({ shape }) => !profile.background.has(shape))
+      .filter(({ shape }) => profile.background.get(shape)?.stepPoints.size !== 0)
       .filter(({ text }) => !/^(create|alter) /i.test(text))
       .find(({ reads, writes }) =>
         [...reads, ...writes].some((name) => profile.isWritten(name) && !harness.isLeftOut(name)),

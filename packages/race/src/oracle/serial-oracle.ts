@@ -13,6 +13,8 @@ type OracleSettings = Pick<Settings, 'requests' | 'after' | 'refusal' | 'ignore'
 /** How an outcome stands to the nearest serial order. */
 export interface Judgement {
   readonly isWrong: boolean
+  /** Whether the rows, the keys and the responses to `after` are wrong, and not merely what a request was told. */
+  readonly hasWrongData: boolean
   /** The keys that differ as they may in both a correct and a wrong service. */
   readonly unclear: readonly string[]
   readonly excused: readonly RaceExcuse[]
@@ -77,16 +79,18 @@ export class SerialOracle {
     this.#generated.learn(this.#generatedIn(outcome))
   }
 
-  /** Adds a serial run that counts only for the schedules in which keys expired too. */
+  /** Adds a serial run that counts only for the schedules in which keys or messages expired too. */
   addWithExpiry(order: readonly number[], outcome: Outcome): void {
     this.#withExpiry = [...this.#withExpiry, { order, outcome }]
   }
 
   judge(outcome: Outcome): Judgement {
-    const [nearest] = this.#comparisons(outcome)
+    const comparisons = this.#comparisons(outcome)
+    const [nearest] = comparisons
     const keys = nearest?.keys ?? []
     return {
       isWrong: nearest?.wrong.length !== 0,
+      hasWrongData: comparisons.every(({ wrong }) => wrong.some(({ type }) => type !== 'response')),
       unclear: keys.flatMap(({ family, ruling }) => (ruling === 'unclear' ? [family] : [])),
       excused: keys.flatMap(({ family: name, ruling: reason }) =>
         reason === 'unclear' || reason === 'wrong' ? [] : [{ name, reason }],

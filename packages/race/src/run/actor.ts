@@ -1,8 +1,10 @@
 import type { Clock } from '@lockstep/process'
 import type { RaceResponse } from '../file/settings.ts'
 import type { Command } from '../proxy/connection.ts'
+import { digestOf } from '../proxy/text.ts'
 import type { Delivery } from '../offer.ts'
 import type { Replica } from '../service/deployment.ts'
+import type { Statement } from '../statement.ts'
 import { CycleDetector } from './cycles.ts'
 import { outlineOf } from './replies.ts'
 
@@ -45,6 +47,8 @@ export class Actor {
   /** The commands that are not done, each with its place in the default order. */
   readonly #open = new Map<Command, number>()
   readonly #occurrences = new Map<string, number>()
+  /** A job's worker loops over rows, so only all its steps together tell whether it goes on. */
+  #path = ''
   #lastSent = ''
   /** If its last statement ended a transaction: the shape that another connection ran just before. */
   #besideEnd = ''
@@ -105,6 +109,7 @@ export class Actor {
     return [
       this.#entry,
       this.#besideEnd,
+      this.#path,
       shape,
       occurrence,
       outline,
@@ -169,6 +174,11 @@ export class Actor {
     if (isScriptMissing(command)) return
     this.#occurrences.set(shape, (this.#occurrences.get(shape) ?? 0) + 1)
     this.#doneCount++
+    if (this.job?.poll === undefined) return
+    const { reply } = command
+    this.#path = digestOf(
+      `${this.#path} ${shape} ${reply?.type === 'rows' ? reply.count : outlineOf(reply)}`,
+    )
   }
 
   end(): void {
@@ -185,6 +195,10 @@ export class Actor {
 /** The driver will send the script itself next. That happens once for each server, so both count as one step. */
 export function isScriptMissing({ reply }: Command): boolean {
   return reply?.type === 'error' && reply.text.startsWith('NOSCRIPT')
+}
+
+export function isSubscription({ shape }: Statement): boolean {
+  return /^[PS]?SUBSCRIBE /.test(shape)
 }
 
 export function isUnawaited({ statement }: Command): boolean {

@@ -23,7 +23,7 @@ export function senderOf(
     8 * Number(profile.successions.has(actor.successionTo(command))) +
     6 * Number(actor.owesResponse && profile.ofRequests.has(command.statement.shape)) +
     4 * Number(actor.open.length === 0) +
-    2 * Number(actor.response === undefined && actor.job?.isSettled !== true) +
+    2 * Number(actor.response === undefined && !(actor.job?.settled && actor.job.isSettled)) +
     Number(actor.role === 'request' || actor.job !== undefined || actor.last !== undefined)
   return actors.toSorted((a, b) => likelihood(b) - likelihood(a) || b.activeAt - a.activeAt)[0]
 }

@@ -3,8 +3,9 @@ import { type Consumer, type DelayedMessage, type Offer, rounds } from '../offer
 import { Actor } from './actor.ts'
 import type { Gate } from './gate.ts'
 import type { Injector } from './injector.ts'
+import { Jobs } from './jobs.ts'
 import type { ActorMove, DeliveryMoves } from './moves.ts'
-import { freeWorkerIndex, noteSharedConnection, type RunState } from './run-state.ts'
+import { freeWorkerIndex, noteSharedConnection, recordGap, type RunState } from './run-state.ts'
 import { statementsIn } from './step-log.ts'
 
 /** A message, with the worker that will get it, or in whose column it will expire. */
@@ -13,13 +14,23 @@ interface Pending {
   job: Offer | DelayedMessage
 }
 
+/** What expires between the requests of a serial run. */
+export interface Expiries {
+  /** The request before which the keys expire. */
+  readonly keysBefore?: number | undefined
+  /** For each position: the delayed messages of this many first requests expire before it. The others expire at the end. */
+  readonly messages?: readonly number[] | undefined
+}
+
 /** Turns the waiting messages into moves of one run, and carries those out. */
 export class Deliveries {
+  readonly jobs: Jobs
   readonly #run: RunState
   readonly #gates: readonly Gate[]
   readonly #injector: Injector
-  /** The request before which delayed messages expire, in a serial run. */
-  readonly #expiresBefore: number | undefined
+  readonly #expiries: Expiries['messages']
+  /** For each delayed message, the number of requests that had begun when it came. */
+  readonly #origins = new Map<DelayedMessage, number>()
   readonly #pending = new Map<string | DelayedMessage, Pending>()
   /** The latest worker of each consumer. */
   readonly #workers = new Map<object, Actor>()
@@ -30,12 +41,13 @@ export class Deliveries {
     run: RunState,
     gates: readonly Gate[],
     injector: Injector,
-    expiresBefore: number | undefined,
+    expiries: Expiries['messages'],
   ) {
     this.#run = run
     this.#gates = gates
     this.#injector = injector
-    this.#expiresBefore = expiresBefore
+    this.#expiries = expiries
+    this.jobs = new Jobs(run, gates)
   }
 
   /** A queue whose first message has come back too often. */
@@ -64,11 +76,13 @@ export class Deliveries {
   async refresh(stepped: Actor | undefined): Promise<void> {
     const { actors, context } = this.#run
     const { queues } = context.deployment
-    const offers = await queues.offers()
+    const offers = [...(await queues.offers()), ...(await this.jobs.offers())]
     const delayed = this.#delayed()
     for (const message of delayed) {
       const causes = actors.filter((one) => one === stepped || one.role === 'worker')
-      if (!this.#causes.has(message)) this.#causes.set(message, new Set(causes))
+      if (this.#causes.has(message)) continue
+      this.#causes.set(message, new Set(causes))
+      this.#origins.set(message, this.#begun)
     }
     const jobs = new Map<string | DelayedMessage, Pending['job']>(
       offers.map((one) => [one.id, one]),
@@ -117,35 +131,44 @@ export class Deliveries {
 
   /** Delivers a worker's message, or lets it expire. After `redeliver`, it is offered once more. */
   async take({ by: worker, needsFault }: ActorMove, fault?: RaceFault): Promise<void> {
-    const { context, actors, log, isSerial } = this.#run
+    const { context, actors, log } = this.#run
     const { profile } = context
     const [key, pending] = [...this.#pending].find(([, one]) => one.worker === worker) ?? []
     if (key === undefined || pending === undefined) return
     const job = (needsFault && this.#expiryOf(pending.job)) || pending.job
     this.#pending.delete(key)
-    // Earlier plans have skipped the reads that only a worker can tell apart.
-    if (!profile.hasWorkers && !isSerial) profile.revise()
     profile.hasWorkers = true
     if (job.round > rounds.ordered) await this.#passTime(worker)
     if ('shape' in job) await this.#deliver(worker, job, fault === 'redeliver')
     else {
       job.expire()
-      log.addDelivery(worker, { statement: job.statement, reply: { type: 'ok' } }, false)
+      log.addDelivery(worker, job, false)
       worker.end()
     }
     for (const { cycles } of actors) cycles.invalidate()
   }
 
-  /** For a plan of 0.4, delivers as Redis did then: at once, to a worker that is numbered now. Returns whether it did. */
+  /**
+   * Delivers at once, to a worker that is numbered now, and returns whether it did. A job's poll of Redis cannot wait,
+   * since requests may share its connection. An old plan has no such step for other workers either.
+   */
   async takeAtOnce(stepped: Actor | undefined): Promise<boolean> {
     const { context, actors, isSerial } = this.#run
-    const { oldWorkers } = context.profile
-    const [move] = oldWorkers === undefined || isSerial ? [] : this.moves().ordered
+    const { jobs } = context.profile
+    const oldWorkers = isSerial ? undefined : context.profile.oldWorkers
+    const move = this.moves().ordered.find(({ shape }) => {
+      const store = jobs.find(({ statement }) => statement.shape === shape)?.statement.store
+      return oldWorkers === 'polls'
+        ? store !== undefined
+        : store === 'redis' || oldWorkers !== undefined
+    })
     if (move === undefined) return false
     const isFed = oldWorkers === 'own-number' && stepped?.job?.statement.shape !== move.shape
     const others = actors.filter((one) => one.state === 'active' || (isFed && one === stepped))
-    move.by.index = context.settings.requests.length
-    while (others.some(({ index }) => index === move.by.index)) move.by.index++
+    if (oldWorkers !== undefined) {
+      move.by.index = context.settings.requests.length
+      while (others.some(({ index }) => index === move.by.index)) move.by.index++
+    }
     await this.take(move)
     return true
   }
@@ -171,10 +194,11 @@ export class Deliveries {
     }
     gate.activeAt = this.#run.progressAt = worker.activeAt
     profile.recordStep(delivery.statement)
-    log.addDelivery(worker, delivery, keepsCopy)
+    if (delivery.poll === undefined) log.addDelivery(worker, delivery, keepsCopy)
+    else gate.startJob(delivery.poll, worker)
     void delivery.settled?.then(() => {
       if (!worker.isSilent && worker.open.length === 0 && worker.state === 'active')
-        profile.thinkTimes.recordGap(worker.point, '', worker.idleMs)
+        recordGap(this.#run, worker, '')
       worker.settle()
       gate.activeAt = this.#run.progressAt = worker.activeAt
       gate.releaseDeferred()
@@ -287,6 +311,13 @@ export class Deliveries {
       return false
     if (!isSerial || message.ttlMs <= settleMs) return true
     const next = actors.find((one) => one.role === 'request' && !hasEnded(one))
-    return next === undefined || (next.state === 'unstarted' && next.index === this.#expiresBefore)
+    const isBefore = (this.#origins.get(message) ?? 0) <= (this.#expiries?.[this.#begun] ?? -1)
+    return next === undefined || (next.state === 'unstarted' && isBefore)
+  }
+
+  /** The number of requests that have begun. */
+  get #begun(): number {
+    return this.#run.actors.filter((one) => one.role === 'request' && one.state !== 'unstarted')
+      .length
   }
 }

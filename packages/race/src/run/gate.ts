@@ -1,13 +1,13 @@
 import type { Command, Connection } from '../proxy/connection.ts'
 import type { Replica } from '../service/deployment.ts'
 import type { Statement } from '../statement.ts'
-import { Actor, isScriptMissing, isUnawaited } from './actor.ts'
+import { Actor, isScriptMissing, isSubscription, isUnawaited } from './actor.ts'
 import { isParked, senderOf } from './attribution.ts'
 import { isActorsWrite, isLateWrite, learnFromLate, writesSharedData } from './late-writes.ts'
 import { isPeriodic } from './periodic.ts'
 import type { BackgroundStatement } from './profile.ts'
 import { outlineOf } from './replies.ts'
-import { freeWorkerIndex, noteSharedConnection, type RunState } from './run-state.ts'
+import { freeWorkerIndex, noteSharedConnection, recordGap, type RunState } from './run-state.ts'
 
 const unorderedMax = 1_000
 
@@ -27,17 +27,18 @@ export class Gate {
   readonly unordered: Statement[] = []
   /** The MySQL connections that have closed. The server may still hold their locks. */
   readonly closedThreads: Set<number> = new Set()
-  /** By shape, when the last finished poll was sent. */
-  readonly polledAt: Map<string, number> = new Map()
   /** The time of the last traffic that was not a timer's. */
   activeAt = 0
   readonly #run: RunState
   /** Who has a transaction or a statement open on each MySQL connection. */
   readonly #owners = new Map<Connection, Actor>()
-  readonly #pollsSentAt = new WeakMap<Command, number>()
   readonly #feeds = new Map<Actor, BackgroundStatement>()
+  readonly #twins = new Map<Command, Command[]>()
+  /** The timers' statements that were taken for steps, each with the point before it. */
+  readonly #promoted = new WeakMap<Command, string>()
   readonly #probed = new Set<string>()
   #deferred: Command[] = []
+  #polls: readonly Command[] = []
   #mode: GateMode = 'ordering'
 
   constructor(run: RunState, replica: Replica) {
@@ -55,6 +56,28 @@ export class Gate {
     )
   }
 
+  /** The polls of jobs that wait here. */
+  get polls(): readonly Command[] {
+    return this.#polls.filter(({ state }) => state === 'held')
+  }
+
+  /** Whether a job's worker is over, because its thread has polled again. */
+  hasPolledAgain({ job }: Actor): boolean {
+    const shape = job?.poll?.statement.shape ?? ''
+    const known = this.#run.context.profile.background.get(shape)
+    return (
+      known?.overlaps === false && this.polls.some(({ statement }) => statement.shape === shape)
+    )
+  }
+
+  /** Makes a job's poll the first step of a worker. */
+  startJob(poll: Command, worker: Actor): void {
+    worker.add(poll)
+    if (poll.connection.store === 'mysql') this.#owners.set(poll.connection, worker)
+    this.#run.log.addCommand(worker, poll)
+    poll.release()
+  }
+
   switchTo(mode: GateMode): void {
     this.#mode = mode
     this.releaseDeferred()
@@ -69,14 +92,17 @@ export class Gate {
     for (const command of this.#deferred.splice(0)) this.#releaseBackground(command)
   }
 
-  /** Called when a lone request stands still. It may wait for a statement that was taken for a timer's. */
+  /** Called when a request stands still. It may wait for a statement that was taken for a timer's. */
   promoteDeferred(actor: Actor): void {
-    const command = this.#deferred.shift()
     const { profile } = this.#run.context
-    const known = command && profile.background.get(command.statement.shape)
-    if (known === undefined || command?.state !== 'held') return
-    known.isAlsoStep = true
-    profile.revise()
+    const command = this.#mode === 'ordering' ? this.#deferred.shift() : undefined
+    if (command?.state !== 'held') return
+    // If it still stands after the last one, it has not waited for that.
+    const before = actor.last && this.#promoted.get(actor.last)
+    if (before !== undefined) profile.refute(before, '')
+    if (before !== undefined || !profile.promote(command.statement.shape, actor.point))
+      return this.#releaseBackground(command)
+    this.#run.isExploratory = true
     actor.touch()
     this.#assign(command, actor)
   }
@@ -118,6 +144,7 @@ export class Gate {
   #sort(command: Command): void {
     const { statement, connection } = command
     const { profile } = this.#run.context
+    profile.hasSubscribed ||= isSubscription(statement)
     if (profile.isUnheld(statement)) return command.release()
     const answering = this.actors.find(({ job }) => job?.connection === connection)
     if (answering !== undefined) return this.#assign(command, answering)
@@ -129,8 +156,9 @@ export class Gate {
     // The transaction is empty, or a poller's.
     if (statement.kind === 'commit' || statement.kind === 'rollback') return command.release()
     const { actors } = this
-    if (known !== undefined && !(known.isAlsoStep && actors.some(isThinking)))
-      return this.#passBackground(command, known)
+    const asking = actors.find((one) => isThinking(one) && known?.stepPoints.has(one.point))
+    if (asking !== undefined) return this.#assign(command, asking)
+    if (known !== undefined) return this.#passBackground(command, known)
     if (this.#isLate(command) && actors.every(isParked)) return command.release()
     const sender = senderOf(command, actors, profile)
     // Taken for work after a response, a timer would be awaited in every run, and so would seem ever more regular.
@@ -168,15 +196,33 @@ export class Gate {
 
   #passBackground(command: Command, known: BackgroundStatement): void {
     const { actors } = this
-    this.#pollsSentAt.set(command, this.#run.context.clock.elapsed())
+    const { profile, clock } = this.#run.context
+    const isSame = ({ shape }: Statement): boolean => shape === command.statement.shape
+    known.statement = command.statement
+    known.sentAt = clock.elapsed()
+    known.senders.add(this.replica)
+    if (profile.jobs.includes(known) && command.queueRead === undefined) {
+      known.overlaps ||=
+        this.polls.some(({ statement }) => isSame(statement)) ||
+        actors.some(
+          (one) => one.job && isSame(one.job.statement) && one.open.length > 0 && !one.isAhead,
+        )
+      return void (this.#polls = [...this.polls, command])
+    }
+    const isUntried = ({ point }: Actor): boolean =>
+      known.stepPoints.size > 0 && !profile.passedAlone.has(point)
     // If the request goes on without it, it was indeed a timer's.
     const isOnTrial =
-      this.#run.isSerial &&
       !command.isBlocking &&
       !this.#isLeftOut(command.statement) &&
-      actors.some(isThinking)
-    const wouldOverlap = actors.some((one) => this.#feeds.get(one) === known && one.open.length > 0)
-    if (this.#mode === 'paused' || isOnTrial || wouldOverlap) this.#deferred.push(command)
+      actors.some((one) => isThinking(one) && (this.#run.isSerial || isUntried(one)))
+    // The timer's may have been taken for the request's, so the two go together.
+    const twin = actors
+      .flatMap(({ open }) => open)
+      .find((one) => one.state === 'held' && isSame(one.statement))
+    if (twin !== undefined && known.stepPoints.size > 0)
+      this.#twins.getOrInsert(twin, []).push(command)
+    else if (this.#mode === 'paused' || isOnTrial) this.#deferred.push(command)
     else this.#releaseBackground(command)
   }
 
@@ -187,7 +233,7 @@ export class Gate {
     const isConsumers =
       command.queueRead !== undefined &&
       command.state === 'held' &&
-      known?.isAlsoStep === false &&
+      known?.stepPoints.size === 0 &&
       (command.isBlocking || this.#mode !== 'open')
     if (
       !isConsumers ||
@@ -213,14 +259,16 @@ export class Gate {
   }
 
   #assign(command: Command, actor: Actor): void {
-    const { context, log, isSerial } = this.#run
+    const { context, log } = this.#run
     const { profile } = context
     const { statement, connection } = command
     const { last, open } = actor
     const gapMs = actor.idleMs
     if (actor.index < 0) this.#admitWorker(actor)
+    if (profile.background.has(statement.shape)) this.#promoted.set(command, actor.point)
+    profile.refute(actor.point, statement.shape)
     if (open.length === 0 && !actor.isSilent) {
-      profile.thinkTimes.recordGap(actor.point, statement.shape, gapMs)
+      recordGap(this.#run, actor, statement.shape)
       if (actor.response !== undefined) profile.tailMs = Math.max(profile.tailMs, gapMs)
     }
     if (open.some((other) => other.connection !== connection && !isUnawaited(other)))
@@ -239,7 +287,7 @@ export class Gate {
     if (actor.owesResponse) profile.ofRequests.add(statement.shape)
     actor.add(command)
     this.activeAt = actor.activeAt
-    if ((actor.role === 'request' || actor.owesResponse) && isSerial) this.releaseDeferred()
+    if (actor.role === 'request' || actor.owesResponse) this.releaseDeferred()
     if (last === undefined || !isScriptMissing(last) || last.statement.shape !== statement.shape)
       return
     log.substitute(last, command)
@@ -249,6 +297,7 @@ export class Gate {
   #complete(command: Command, actor: Actor): void {
     const { statement, reply } = command
     actor.complete(command)
+    for (const twin of this.#twins.get(command) ?? []) twin.release()
     this.activeAt = actor.activeAt
     this.#run.log.complete(command)
     if (isScriptMissing(command) || actor.cycles.record(statement, reply, actor.activeAt)) return
@@ -268,12 +317,26 @@ export class Gate {
     if (known?.source !== 'poller' || outline === 'error') return
     known.isBlocking = isBlocking
     known.idleReply ??= isBlocking ? 'none' : outline
-    this.polledAt.set(statement.shape, this.#pollsSentAt.get(command) ?? 0)
-    if (reply?.type === 'changed' && reply.count > 0 && writesSharedData(statement, context))
+    known.senders.add(this.replica)
+    if (known.idleReply !== 'none') known.isCountable = false
+    const hasChangedRows = reply?.type === 'changed' && reply.count > 0
+    if (outline !== known.idleReply) return this.#noteWork(known, hasChangedRows)
+    if (hasChangedRows && writesSharedData(statement, context))
       context.doubt('unordered-write', statement.shape)
-    if (outline !== known.idleReply)
-      this.#feeds.set(this.#startWorker(statement.shape, command), known)
-    else if (outline === 'some' && statement.kind === 'write') this.#noteTimerWrite(statement)
+    if (outline === 'some' && statement.kind === 'write') this.#noteTimerWrite(statement)
+  }
+
+  /** Takes a poll that has found work, although the search did not deliver it. */
+  #noteWork(known: BackgroundStatement, hasChangedRows: boolean): void {
+    const { profile } = this.#run.context
+    const wasMiscounted = known.isCountable && profile.jobs.includes(known)
+    if (wasMiscounted) known.isCountable = false
+    if (wasMiscounted || (hasChangedRows && !known.feedsWorker)) profile.revise()
+    known.hasFoundWork = true
+    known.feedsWorker ||= hasChangedRows
+    // A poll that keeps finding the same rows must not renew the wait for its worker.
+    if (this.actors.some((one) => one.index < 0 && this.#feeds.get(one) === known)) return
+    this.#feeds.set(this.#startWorker(known.statement.shape), known)
   }
 
   /** Takes a write that has an effect whether or not the service is idle. */
@@ -298,13 +361,14 @@ export class Gate {
     profile.revise()
   }
 
-  #startWorker(entry: string, poll?: Command): Actor {
+  #startWorker(entry: string): Actor {
     const worker = new Actor('worker', -1, this.replica, entry, this.#run.context.clock)
     for (const actor of this.actors)
-      if (actor.role === 'worker' && actor.open.length === 0 && !actor.owesResponse) actor.end()
+      if (actor.role === 'worker' && actor.index >= 0 && actor.open.length === 0 && !actor.job)
+        actor.end()
     worker.start()
-    if (poll !== undefined) this.#run.log.addPoll(worker, poll)
-    this.activeAt = worker.activeAt
+    if (!this.#run.context.profile.thinkTimes.wasSilent(worker.point))
+      this.activeAt = worker.activeAt
     this.#run.actors.push(worker)
     return worker
   }
@@ -313,7 +377,7 @@ export class Gate {
     const { context } = this.#run
     worker.index = freeWorkerIndex(this.#run)
     const feed = this.#feeds.get(worker)
-    if (!context.profile.hasWorkers || feed?.feedsWorker === false) context.profile.revise()
+    if (feed?.feedsWorker === false) context.profile.revise()
     context.profile.hasWorkers = true
     if (feed !== undefined) feed.feedsWorker = true
   }

@@ -6,10 +6,12 @@ import type { Eligibility } from '../queues/queues.ts'
 import type { RaceDoubt } from '../result.ts'
 import type { Deployment } from '../service/deployment.ts'
 import type { Contents, Snapshot } from '../stores/stores.ts'
+import { isSubscription } from './actor.ts'
+import { hasTime, isJobsQuery } from './backlog.ts'
 import { isInInvariant, isLateWrite, learnFromLate } from './late-writes.ts'
 import { absentConsumers, missingListeners, stoppedListeners } from './listeners.ts'
 import { Profile } from './profile.ts'
-import { noResponse } from './replies.ts'
+import { noResponse, outlineOf } from './replies.ts'
 import { Run, type RunOptions } from './run.ts'
 import type { RunContext } from './run-state.ts'
 import { TimerWrites } from './timer-writes.ts'
@@ -17,6 +19,19 @@ import { TimerWrites } from './timer-writes.ts'
 const doubtsPerCodeMax = 3
 /** The time for work that follows the responses to setup requests. */
 const setupTailMs = 300
+
+/** A deployment whose replicas have started. */
+export interface StartedService {
+  readonly deployment: Deployment
+  readonly signal: AbortSignal
+  /** When its start began, on the wall clock. */
+  readonly beganAt: number
+  /** When the time limit began to run, in elapsed time. */
+  readonly limitFrom: number
+}
+
+/** Ends the run in which the time limit is reached. */
+export class TimeLimitError extends Error {}
 
 /** Gives each run the same data and running replicas, and keeps the doubts that the runs raise. */
 export class Harness implements RunContext {
@@ -31,6 +46,13 @@ export class Harness implements RunContext {
   isRestarting: boolean
   /** How long the steps of the latest run took. */
   playedMs = 0
+  /** A replay has none. */
+  hasTimeLimit = true
+  /** How often a replica has been started again. */
+  restarts = 0
+  /** Called before each run, and before each restart. */
+  onProgress: () => void = () => undefined
+  readonly #endsAt: number
   readonly #searchBeganAt: number
   #setupSpan: Span = { from: 0, to: 0 }
   #runBeganAt = 0
@@ -41,7 +63,8 @@ export class Harness implements RunContext {
   #previous: Run | undefined
   #needsReplica = false
 
-  constructor(settings: Settings, deployment: Deployment, signal: AbortSignal, beganAt: number) {
+  constructor(settings: Settings, { deployment, signal, beganAt, limitFrom }: StartedService) {
+    this.#endsAt = limitFrom + settings.timeLimitMs
     this.#searchBeganAt = beganAt
     this.settings = settings
     this.deployment = deployment
@@ -49,6 +72,10 @@ export class Harness implements RunContext {
     this.profile = new Profile(this.clock)
     this.signal = signal
     this.isRestarting = settings.restart
+  }
+
+  get isOutOfTime(): boolean {
+    return this.hasTimeLimit && this.clock.elapsed() >= this.#endsAt
   }
 
   /** For the latest run, up to now. */
@@ -73,9 +100,19 @@ export class Harness implements RunContext {
   /** Learns the pollers, and saves the data as the service's own migrations left it. */
   async prepare(): Promise<void> {
     await this.#drain()
-    for (const { unobserved } of this.deployment.replicas)
-      for (const shape of unobserved) this.profile.ofStartup.add(shape)
-    await this.watchIdle(this.settings.settleMs)
+    const { profile, deployment, settings } = this
+    await this.watchIdle(settings.settleMs)
+    for (const { statement, reply } of deployment.replicas.flatMap((one) => [
+      ...one.unobserved.values(),
+    ])) {
+      // A heartbeat changes a row too, but writes a time.
+      const isSeed = reply?.type === 'changed' && reply.count > 0 && !hasTime(statement)
+      if (!isSeed) profile.ofStartup.add(statement.shape)
+      profile.hasSubscribed ||= isSubscription(statement)
+      // A job may run too seldom for the idle service to show it, but its first round comes with the start.
+      if (outlineOf(reply) === 'none' && isJobsQuery(statement))
+        profile.recordBackground(statement, 'poller').idleReply ??= 'none'
+    }
     this.#beforeSetup = this.#initial = await this.deployment.stores.snapshot()
   }
 
@@ -94,10 +131,13 @@ export class Harness implements RunContext {
     inspect: (run: Run, hasEnded: boolean) => Promise<T>,
   ): Promise<T> {
     await this.#reset()
+    this.#checkTime()
+    this.onProgress()
     const run = this.#begin(options)
     try {
       this.#runBeganAt = this.clock.wall()
       const hasEnded = await run.play()
+      this.#checkTime()
       this.#needsReplica = run.needsReplica
       this.playedMs = this.clock.wall() - this.#runBeganAt
       return await inspect(run, hasEnded)
@@ -133,6 +173,15 @@ export class Harness implements RunContext {
     return this.#isKept(name) || this.settings.ignore(name) || this.timerWrites.ofJobs.has(name)
   }
 
+  /** Restarts the replicas before each run from now on, and returns whether this many runs can still end in time. */
+  async beginRestarts(runs: number): Promise<boolean> {
+    const began = this.clock.elapsed()
+    this.isRestarting = true
+    await this.#reset()
+    const now = this.clock.elapsed()
+    return !this.hasTimeLimit || now + runs * (now - began) < this.#endsAt
+  }
+
   /** The next run starts them again. */
   async killReplicas(): Promise<void> {
     await Promise.all(this.deployment.replicas.map((replica) => replica.kill()))
@@ -159,6 +208,10 @@ export class Harness implements RunContext {
       !this.profile.isUsed(name) &&
       !this.timerWrites.ofJobs.has(name) &&
       !isInInvariant(name, this.settings))
+
+  #checkTime(): void {
+    if (this.isOutOfTime) throw new TimeLimitError()
+  }
 
   #begin(options: RunOptions): Run {
     for (const statement of this.#previous?.takeUnordered() ?? []) {
@@ -192,6 +245,7 @@ export class Harness implements RunContext {
     for (const { queue, replica } of isKnown
       ? [...missingListeners(this), ...absentConsumers(this)]
       : await stoppedListeners(this)) {
+      this.#checkTime()
       if (!isKnown) this.doubt('unordered-messages', `basic.cancel ${queue}`)
       await this.deployment.replicas[replica]?.kill()
     }
@@ -200,6 +254,7 @@ export class Harness implements RunContext {
   async #reset(): Promise<void> {
     const { deployment, settings, signal } = this
     signal.throwIfAborted()
+    this.#checkTime()
     await this.#killStopped()
     const isGrowing = this.#needsReplica
     this.#needsReplica = false
@@ -214,7 +269,12 @@ export class Harness implements RunContext {
       this.#previous = undefined
       await this.#beforeSetup?.restore(this.#isKept)
     }
-    for (const replica of dead) await replica.start()
+    for (const replica of dead) {
+      this.#checkTime()
+      this.restarts += Number(replica.pid !== undefined)
+      this.onProgress()
+      await replica.start()
+    }
     // A process may listen to a queue of its own, whose name ends with it.
     if (dead.length > 0) deployment.queues.broker?.forget(await stoppedListeners(this))
     if (isGrowing) await this.watchIdle(settings.settleMs)

@@ -32,6 +32,16 @@ export class Injector {
       .sort()
   }
 
+  /** Whether a key can end that is more than a leftover of `setup`, such as the counter of a login. */
+  async canNoticeExpiry(): Promise<boolean> {
+    const { deployment, settings, profile } = this.#run.context
+    const { footprint } = deployment.stores
+    const mayNoticeAny = profile.hasSubscribed || settings.after.length > 0
+    return (await this.expiring()).some(
+      (key) => mayNoticeAny || profile.isUsed(key) || footprint.isWritten('redis', key),
+    )
+  }
+
   async suspendExpiry(): Promise<void> {
     const keys = await this.expiring()
     for (const key of keys) this.#persisted.add(key)

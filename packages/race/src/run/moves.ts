@@ -3,7 +3,7 @@ import type { Command } from '../proxy/connection.ts'
 import type { Move } from '../schedule/scheduler.ts'
 import type { Statement } from '../statement.ts'
 import type { Actor } from './actor.ts'
-import type { RunContext, RunState } from './run-state.ts'
+import type { RunState } from './run-state.ts'
 
 /** A cycle that lasts this long is a spin. A shorter one runs to its end, because what follows giving up may be the bug. */
 const spin = { rounds: 12, ms: 500 }
@@ -69,10 +69,12 @@ function distinct(ready: readonly Command[]): readonly Command[] {
   return ready.filter((_, index) => names.indexOf(names[index] ?? '') === index)
 }
 
-/** Whether actors meet only in MySQL and Redis, and neither in the memory of a process nor in another server. */
-function sharesOnlyStores({ settings, profile }: RunContext): boolean {
-  const { replicas, requests, otherPorts } = settings
-  return replicas >= requests.length && !profile.hasWorkers && otherPorts.length === 0
+/** Whether an actor meets the others only in MySQL and Redis, and neither in the memory of its process nor in another server. */
+function sharesOnlyStores({ context, actors }: RunState, actor: Actor): boolean {
+  const { replicas, requests, otherPorts } = context.settings
+  const isBeside = (one: Actor): boolean =>
+    one !== actor && one.replica === actor.replica && one.state === 'active' && one.index >= 0
+  return replicas >= requests.length && otherPorts.length === 0 && !actors.some(isBeside)
 }
 
 function faultsAt({ kind, shape, message }: Statement): readonly RaceFault[] {
@@ -107,7 +109,7 @@ function moveOf(run: RunState, by: Actor, command: Command): ActorMove {
   const isLoneRead =
     statement.kind === 'read' && by.open.length === 1 && (cycle === undefined || kind === 'loop')
   return {
-    read: isLoneRead && sharesOnlyStores(run.context) ? statement : undefined,
+    read: isLoneRead && sharesOnlyStores(run, by) ? statement : undefined,
     by,
     command,
     actor: by.index,

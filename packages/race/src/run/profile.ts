@@ -1,4 +1,5 @@
 import type { Clock } from '@lockstep/process'
+import type { Replica } from '../service/deployment.ts'
 import type { Statement } from '../statement.ts'
 import { Endings } from './endings.ts'
 import { ParallelPairs } from './parallel-pairs.ts'
@@ -7,14 +8,26 @@ import { ThinkTimes } from './think-times.ts'
 /** A statement that a timer sends: a poller's also while the service is idle, and a watchdog's only during a request. */
 export interface BackgroundStatement {
   readonly source: 'poller' | 'watchdog'
-  readonly statement: Statement
-  /** A request sends the same shape, and waits for its reply. */
-  isAlsoStep: boolean
+  /** The latest of its shape, and when that came. */
+  statement: Statement
+  sentAt: number
+  readonly senders: Set<Replica>
+  /** The points after which a request sends the same shape, and waits for its reply. */
+  readonly stepPoints: Set<string>
+  /** The points from which a request has gone on without it after all. */
+  readonly refutedPoints: Set<string>
   /** The outline of its first reply. Another one means that the poller has found work. */
   idleReply: string | undefined
   isBlocking: boolean
-  /** Statements follow when it finds work. */
+  hasFoundWork: boolean
+  /** Statements follow when it finds work, or it changes rows itself. */
   feedsWorker: boolean
+  /** Whether `backlogOf` tells when it finds work. */
+  isCountable: boolean
+  /** A process sends it again without waiting for the last round, as with `setInterval`. */
+  overlaps: boolean
+  /** What it finds in the initial data, at once and only later. */
+  initialBacklog?: { readonly now: number; readonly later: number }
 }
 
 /** What the runs so far have shown about the service. Statements are known by their shapes. */
@@ -31,31 +44,40 @@ export class Profile {
   readonly cycles: Map<string, 'spin' | 'loop'> = new Map()
   /** Pairs of an actor's position and its next statement. They tell actors in one process apart. */
   readonly successions: Set<string> = new Set()
+  /** The points from which an actor has gone on in a serial run, and so without another request's help. */
+  readonly passedAlone: Set<string> = new Set()
   /** The steps that requests have sent, as opposed to workers. */
   readonly ofRequests: Set<string> = new Set()
   /** The steps with which a worker gets a message, or a message expires. */
   readonly deliveries: Set<string> = new Set()
   /** The queues without a listener in which a run has left a message. */
   readonly unconsumed: Set<string> = new Set()
+  /** The shapes of the polls for which a run has left work. */
+  readonly unfinished: Set<string> = new Set()
   /** The tables and keys that the idle service changes, such as a worker id's lease. */
   readonly renewed: Set<string> = new Set()
-  /** The shapes that a replica sent as it started, without those that changed rows, since they seed data. */
+  /** The shapes that a replica sent as it started, without those that seed data. */
   readonly ofStartup: Set<string> = new Set()
   /** The longest time from a response to a statement of the same request. */
   tailMs = 0
   hasParallelStatements = false
   hasWorkers = false
+  /** Whether the service has subscribed to a channel of Redis, where a request can wait unseen. */
+  hasSubscribed = false
   /**
-   * Set while a plan of 0.4 is replayed, in which a delivery was no step. A worker that fed another queue passed its
+   * Set while an old plan is replayed: in 0.5 a job's poll was no step, and in 0.4 no delivery was. There, a worker that fed another queue passed its
    * number on if the next worker ran in the same process, and a plan does not say whether it did.
    */
-  oldWorkers: 'own-number' | 'feeders-number' | undefined
+  oldWorkers: 'polls' | 'own-number' | 'feeders-number' | undefined
   readonly #steps = new Map<string, Statement>()
-  readonly #read = new Set<string>()
-  readonly #written = new Set<string>()
+  /** By table or key, the shapes of the steps that have read it, and that have written it. */
+  readonly #read = new Map<string, Set<string>>()
+  readonly #written = new Map<string, Set<string>>()
+  readonly #clock: Clock
   #revision = 0
 
   constructor(clock: Clock) {
+    this.#clock = clock
     this.endings = new Endings(clock)
   }
 
@@ -70,37 +92,75 @@ export class Profile {
 
   recordStep(statement: Statement): void {
     this.#steps.set(statement.shape, statement)
-    for (const name of statement.reads) this.#read.add(name)
-    for (const name of statement.writes) this.#written.add(name)
+    for (const name of statement.reads) this.#read.getOrInsert(name, new Set()).add(statement.shape)
+    for (const name of statement.writes)
+      this.#written.getOrInsert(name, new Set()).add(statement.shape)
   }
 
   wasStep(shape: string): boolean {
     return this.#steps.has(shape)
   }
 
-  recordBackground(statement: Statement, source: BackgroundStatement['source']): void {
-    if (this.background.has(statement.shape)) return
-    this.background.set(statement.shape, {
+  recordBackground(
+    statement: Statement,
+    source: BackgroundStatement['source'],
+  ): BackgroundStatement {
+    const old = this.background.get(statement.shape)
+    if (old !== undefined) return old
+    const known: BackgroundStatement = {
+      sentAt: this.#clock.elapsed(),
+      senders: new Set(),
       source,
       statement,
-      isAlsoStep: false,
+      refutedPoints: new Set(),
+      stepPoints: new Set(),
       idleReply: undefined,
       isBlocking: false,
+      hasFoundWork: false,
       feedsWorker: false,
-    })
-    this.thinkTimes.forget(statement.shape)
+      isCountable: true,
+      overlaps: false,
+    }
+    this.background.set(statement.shape, known)
     if (this.#steps.has(statement.shape)) this.revise()
+    this.#forgetStep(statement.shape)
+    return known
   }
 
-  /** The timers' statements that requests send too. */
-  get alsoSteps(): readonly BackgroundStatement[] {
-    return [...this.background.values()].filter(({ isAlsoStep }) => isAlsoStep)
+  /** The polls that the search delivers. */
+  get jobs(): readonly BackgroundStatement[] {
+    return [...this.background.values()]
+      .filter(
+        ({ feedsWorker, isBlocking, stepPoints }) =>
+          feedsWorker && !isBlocking && stepPoints.size === 0,
+      )
+      .sort((a, b) => (a.statement.shape < b.statement.shape ? -1 : 1))
   }
 
-  /** Treats a statement as only a timer's again. */
-  demote(known: BackgroundStatement): void {
-    known.isAlsoStep = false
-    this.thinkTimes.forget(known.statement.shape)
+  /** Takes a timer's statement for a request's step after this point, unless that is refuted. Returns whether it did. */
+  promote(shape: string, point: string): boolean {
+    const known = this.background.get(shape)
+    if (known === undefined || known.refutedPoints.has(point)) return false
+    if (known.stepPoints.size === 0) this.revise()
+    known.stepPoints.add(point)
+    return true
+  }
+
+  /** Called when an actor goes on from a point. A request that was merely slow there has not waited for a timer's statement. */
+  refute(point: string, next: string): void {
+    for (const [shape, { stepPoints, refutedPoints }] of this.background) {
+      if (shape === next || !stepPoints.delete(point)) continue
+      refutedPoints.add(point)
+      if (stepPoints.size === 0) this.#forgetStep(shape)
+      this.revise()
+    }
+  }
+
+  #forgetStep(shape: string): void {
+    this.thinkTimes.forget(shape)
+    this.ofRequests.delete(shape)
+    this.#steps.delete(shape)
+    for (const shapes of [...this.#read.values(), ...this.#written.values()]) shapes.delete(shape)
   }
 
   /** Whether it is an occasional read of what no step writes, such as a check of the schema. No plan could rely on it. */
@@ -115,16 +175,16 @@ export class Profile {
 
   /** Whether a step has read or written this table or key. */
   isUsed(name: string): boolean {
-    return this.#read.has(name) || this.#written.has(name)
+    return Boolean(this.#read.get(name)?.size) || this.isWritten(name)
   }
 
   isWritten(name: string): boolean {
-    return this.#written.has(name)
+    return Boolean(this.#written.get(name)?.size)
   }
 
   /** Whether a step may conflict with another request's. */
   isContended(shape: string): boolean {
     const statement = this.#steps.get(shape)
-    return statement?.kind !== 'read' || statement.reads.some((name) => this.#written.has(name))
+    return statement?.kind !== 'read' || statement.reads.some((name) => this.isWritten(name))
   }
 }

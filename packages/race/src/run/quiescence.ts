@@ -18,11 +18,6 @@ export class Quiescence {
   readonly #run: RunState
   readonly #clock: Clock
   readonly #gates: readonly Gate[]
-  /** Since when each poller has had something new to find. */
-  readonly #pollsDue = new Map<string, number>()
-  readonly #uncommitted = new Map<Actor, string[]>()
-  /** Since when the current wait has awaited a worker, by its replica and its entry. */
-  readonly #workersDue = new Map<string, number>()
   readonly #findMessages: (() => Promise<void>) | undefined
 
   constructor(run: RunState, gates: readonly Gate[], findMessages?: () => Promise<void>) {
@@ -32,11 +27,9 @@ export class Quiescence {
     this.#gates = gates
   }
 
-  /** Returns false if the service does not come to rest. `stepped` took the last step. */
-  async reach(stepped: Actor | undefined): Promise<boolean> {
+  /** Returns false if the service does not come to rest. */
+  async reach(): Promise<boolean> {
     if (!(await this.#awaitRest())) return false
-    if (stepped !== undefined && this.#expectPolls(stepped) && !(await this.#awaitRest()))
-      return false
     for (const gate of this.#gates) for (const actor of gate.actors) this.#conclude(actor, gate)
     return true
   }
@@ -44,12 +37,13 @@ export class Quiescence {
   async #awaitRest(): Promise<boolean> {
     const { wakeup } = this.#run
     const began = this.#clock.elapsed()
-    let waitedAt = began
-    this.#workersDue.clear()
+    let [waitedAt, lookedAt] = [began, began]
     while (!isOverdue(this.#run)) {
-      // A request may wait for the worker of its own message.
-      if (this.#run.isSerial && this.#clock.elapsed() - waitedAt > firstSilenceMs)
+      // A request may wait for the worker of its own message, or for a connection that a job's poll has.
+      if (this.#clock.elapsed() - lookedAt > firstSilenceMs) {
         await this.#findMessages?.()
+        lookedAt = this.#clock.elapsed()
+      }
       const count = wakeup.count
       const remainingMs = Math.max(...this.#gates.map((gate) => this.#remainingMs(gate)))
       const sent = this.#inFlight()
@@ -107,7 +101,6 @@ export class Quiescence {
     const thinkingMs = Math.max(0, ...idle.map((actor) => this.#thinkingMs(actor, gate)))
     if (thinkingMs > 0) return thinkingMs
     if (gate.actors.some((actor) => this.#awaitsParallel(actor))) return quietMs.seen
-    if (this.#awaitsPoll(gate)) return quietMs.seen
     const mayWake = idle.some(({ response }) => response === undefined)
     if (mayWake || profile.hasWorkers) {
       const lastAt = Math.max(...this.#gates.map(({ activeAt }) => activeAt))
@@ -141,11 +134,11 @@ export class Quiescence {
   #thinkingMs(actor: Actor, gate: Gate): number {
     const { context, isSerial, isDebugging } = this.#run
     const { thinkTimes, endings } = context.profile
-    if (actor.isSilent) return 0
-    const elapsedMs = this.#clock.elapsed() - this.#awaitedSince(actor)
+    if (actor.isSilent || gate.hasPolledAgain(actor)) return 0
+    const elapsedMs = actor.idleMs
+    if (actor.owesResponse && elapsedMs > 3 * firstSilenceMs && gate.replica.isComputing() !== true)
+      gate.promoteDeferred(actor)
     if (actor.owesResponse && isSerial) {
-      if (elapsedMs > 3 * firstSilenceMs && gate.replica.isComputing() !== true)
-        gate.promoteDeferred(actor)
       // It may wait for a worker that is held, or that is yet to get its message.
       const mayBeAwaited = ({ ready, role, state }: Actor): boolean =>
         ready.length > 0 || (actor.role === 'request' && role === 'worker' && state === 'unstarted')
@@ -155,64 +148,32 @@ export class Quiescence {
       return firstSilenceMs
     if (actor.isReconnecting)
       return Math.min(reconnectMsMax, context.settings.requestTimeoutMs / 2) - elapsedMs
-    const waitMs = thinkTimes.waitMs(actor.point, this.#firstWaitMs(actor))
-    return Math.max(waitMs, endings.waitMs(actor, context.settings.settleMs)) - elapsedMs
-  }
-
-  /** A poller that keeps finding the same rows starts a worker each time. Only progress renews the wait for it. */
-  #awaitedSince({ index, replica, point, activeAt }: Actor): number {
-    if (index >= 0) return activeAt
-    const key = `${replica.pid} ${point}`
-    const since = this.#workersDue.get(key)
-    if (since !== undefined && since >= this.#run.progressAt) return since
-    this.#workersDue.set(key, activeAt)
-    return activeAt
+    const { settleMs } = context.settings
+    const waitMs = thinkTimes.waitMs(actor.point, this.#firstWaitMs(actor, gate))
+    if (actor.owesResponse) return waitMs - elapsedMs
+    // A slow timer that passes for the actor's next statement must not make the wait longer and longer.
+    return Math.max(Math.min(waitMs, 1.5 * settleMs), endings.waitMs(actor, settleMs)) - elapsedMs
   }
 
   /** Each new ending of a request is watched for long, because only a conflict or a fault may cause work after it. */
-  #firstWaitMs({ response, job }: Actor): number {
-    const hasAnswered = response !== undefined || job?.isSettled === true
-    return hasAnswered ? this.#run.context.settings.settleMs : firstSilenceMs
+  #firstWaitMs(actor: Actor, gate: Gate): number {
+    const { settleMs, requestTimeoutMs } = this.#run.context.settings
+    if (actor.response !== undefined || actor.job?.isSettled === true) return settleMs
+    if (!actor.owesResponse || this.#mayBlock(actor, gate)) return firstSilenceMs
+    return Math.max(firstSilenceMs, requestTimeoutMs - firstSilenceMs)
   }
 
-  /** Notes the pollers that can now see what an actor wrote, and returns whether there are any. */
-  #expectPolls(actor: Actor): boolean {
-    const { profile } = this.#run.context
-    const { last } = actor
-    if (!profile.hasWorkers || last === undefined) return false
-    const written = [...(this.#uncommitted.get(actor) ?? []), ...last.statement.writes]
-    const isEnd = last.connection.store === 'mysql' && !last.connection.isInTransaction
-    this.#uncommitted.set(actor, isEnd ? [] : written)
-    if (last.connection.isInTransaction) return false
-    const hasEndedJob = actor.role === 'worker' && actor.open.length === 0
-    const due = [...profile.background.values()]
-      .filter(({ feedsWorker, isBlocking }) => feedsWorker && !isBlocking)
-      .filter(
-        ({ statement }) => hasEndedJob || statement.reads.some((name) => written.includes(name)),
-      )
-    for (const { statement } of due) this.#pollsDue.set(statement.shape, this.#clock.elapsed())
-    if (hasEndedJob)
-      for (const gate of this.#gates) if (gate.replica === actor.replica) gate.releaseDeferred()
-    return due.length > 0
-  }
-
-  #awaitsPoll({ mode, actors, polledAt, replica }: Gate): boolean {
-    if (
-      mode !== 'ordering' ||
-      actors.some(({ role, open }) => role === 'worker' && open.length > 0)
-    )
-      return false
-    const { settleMs } = this.#run.context.settings
-    const isBehindStep = (shape: string): boolean =>
-      replica.connections.some(
-        ({ queue }) =>
-          queue[0]?.state === 'held' && queue.some((one) => one.statement.shape === shape),
-      )
-    return [...this.#pollsDue].some(
-      ([shape, since]) =>
-        (polledAt.get(shape) ?? 0) < since &&
-        this.#clock.elapsed() - since < settleMs &&
-        !isBehindStep(shape),
+  /** Whether an actor can wait for another one without a statement that shows it. If not, its silence is mere slowness. */
+  #mayBlock(actor: Actor, gate: Gate): boolean {
+    const { context, actors } = this.#run
+    const { profile, settings } = context
+    const isKnown = profile.passedAlone.has(actor.point)
+    if (gate.actors.some((one) => one !== actor && one.index >= 0)) return true
+    if (gate.mode === 'paused' || settings.otherPorts.length > 0) return true
+    if (isKnown) return profile.thinkTimes.wasSilent(actor.point) && profile.hasWorkers
+    return (
+      profile.hasSubscribed ||
+      (actor.role === 'request' && actors.some(({ role }) => role === 'worker'))
     )
   }
 
@@ -222,9 +183,12 @@ export class Quiescence {
     const { profile, settings } = this.#run.context
     const { thinkTimes, endings } = profile
     const isNew =
-      gate.replica.isRunning && thinkTimes.recordSilence(actor.point, this.#firstWaitMs(actor))
+      gate.replica.isRunning &&
+      thinkTimes.recordSilence(actor.point, this.#firstWaitMs(actor, gate))
+    if (isNew && actor.owesResponse) this.#run.progressAt = this.#clock.elapsed()
     const wasAwaited = !actor.owesResponse && endings.recordEnd(actor, settings.settleMs)
-    if ((isNew || wasAwaited) && (actor.role === 'request' || actor.job !== undefined))
+    const wasLong = (isNew || wasAwaited) && !gate.hasPolledAgain(actor)
+    if (wasLong && (actor.role === 'request' || actor.job !== undefined))
       this.#run.isExploratory = true
     if (actor.owesResponse) actor.isSilent = true
     else actor.end()

@@ -1,4 +1,3 @@
-import type { InterruptibleClock } from '@lockstep/process'
 import type { Settings } from '../file/settings.ts'
 import type { RaceDoubt } from '../result.ts'
 import type { Deployment } from '../service/deployment.ts'
@@ -6,17 +5,14 @@ import type { Actor } from './actor.ts'
 import type { Profile } from './profile.ts'
 import type { StepLog } from './step-log.ts'
 import type { TimerWrites } from './timer-writes.ts'
-import type { Wakeup } from './wakeup.ts'
+import type { WaitContext, Wakeup } from './wakeup.ts'
 
 /** What all runs of a search share. */
-export interface RunContext {
+export interface RunContext extends WaitContext {
   readonly settings: Settings
   readonly deployment: Deployment
-  /** The only source of time for the code that decides. */
-  readonly clock: InterruptibleClock
   readonly profile: Profile
   readonly timerWrites: TimerWrites
-  readonly signal: AbortSignal
   doubt(code: RaceDoubt['code'], detail: string): void
 }
 
@@ -56,7 +52,14 @@ export function noteSharedConnection(run: RunState, shape: string, areCrowded: b
   else context.doubt('shared-connection', shape)
 }
 
-/** Whether the service has made no progress for too long. */
+/** Called when an actor goes on, with the shape of its statement, or with none as it responds. */
+export function recordGap({ context, isSerial }: RunState, actor: Actor, next: string): void {
+  context.profile.thinkTimes.recordGap(actor.point, next, actor.idleMs)
+  if (isSerial) context.profile.passedAlone.add(actor.point)
+}
+
+/** Whether the service has made no progress for too long, or the time of the search is over. */
 export function isOverdue({ context, progressAt, isDebugging }: RunState): boolean {
+  if (context.isOutOfTime) return true
   return !isDebugging && context.clock.elapsed() - progressAt > context.settings.requestTimeoutMs
 }

@@ -8,7 +8,7 @@ import { Scheduler } from '../schedule/scheduler.ts'
 import type { Replica } from '../service/deployment.ts'
 import type { Statement } from '../statement.ts'
 import { Actor } from './actor.ts'
-import { Deliveries } from './deliveries.ts'
+import { Deliveries, type Expiries } from './deliveries.ts'
 import { Gate } from './gate.ts'
 import { Injector, pauseMsOf } from './injector.ts'
 import { stoppedConsumer, stoppedListeners } from './listeners.ts'
@@ -16,7 +16,7 @@ import { type ActorMove, movesNearBroker, movesOf } from './moves.ts'
 import { Quiescence } from './quiescence.ts'
 import { lineOf } from '../file/request-line.ts'
 import { isIndeterminate, noResponse } from './replies.ts'
-import { isOverdue, type RunContext, type RunState } from './run-state.ts'
+import { isOverdue, recordGap, type RunContext, type RunState } from './run-state.ts'
 import { StepLog } from './step-log.ts'
 import { Wakeup } from './wakeup.ts'
 
@@ -39,8 +39,7 @@ export interface RunOptions {
   readonly order?: readonly number[]
   /** The numbers of steps after which a serial run stops, to find watchdogs. */
   readonly probes?: readonly number[]
-  /** In a serial run: the request before which the keys and the delayed messages expire. */
-  readonly expiresBefore?: number
+  readonly expiries?: Expiries
   readonly plan?: RacePlan
   /** Whether a crash kills and restarts the process even where that could be spared. */
   readonly isCrashReal?: boolean
@@ -100,7 +99,7 @@ export class Run {
       this.#state,
       this.#gates,
       this.#injector,
-      options.expiresBefore,
+      options.expiries?.messages,
     )
   }
 
@@ -156,7 +155,7 @@ export class Run {
   }
 
   async #takeSteps(): Promise<boolean> {
-    while (this.steps.length < stepsMax && (await this.#quiescence.reach(this.#last?.by))) {
+    while (this.steps.length < stepsMax && (await this.#quiescence.reach())) {
       if (!(await this.#awaitListeners())) return true
       await this.#findMessages()
       await this.#stopIfAsked()
@@ -167,7 +166,8 @@ export class Run {
       else if (await this.#endFault()) continue
       else if (this.#state.actors.some(({ state }) => state === 'active'))
         await this.#passTime(moves)
-      else if (!(await this.#retry())) {
+      else if (await this.#retry()) continue
+      else if (!(await this.#deliveries.jobs.noteLeftWork())) {
         this.#checkQueues()
         return true
       }
@@ -282,7 +282,7 @@ export class Run {
     }
     if (running !== undefined && fault === 'expire' && !move.needsFault)
       await this.#injector.expire(running, await this.#injector.expiring())
-    if (move.command === undefined && move.actor === this.#options.expiresBefore)
+    if (move.command === undefined && move.actor === this.#options.expiries?.keysBefore)
       await this.#injector.expire(move.by, await this.#injector.expiring())
     await this.#stopIfAsked()
     if (this.#options.inspector) await this.#inspect(this.#options.inspector, move)
@@ -312,8 +312,7 @@ export class Run {
     if (!this.scheduler.hasRoomForFault) return []
     const { faults } = this.#state.context.settings
     const delays: RaceFault[] = []
-    if (faults.includes('expire') && (await this.#injector.expiring()).length > 0)
-      delays.push('expire')
+    if (faults.includes('expire') && (await this.#injector.canNoticeExpiry())) delays.push('expire')
     const hasRival = moves.some(({ by }) => by !== this.#last?.by)
     if (faults.includes('pause') && (hasRival || this.#requests.length === 1)) delays.push('pause')
     return delays
@@ -365,8 +364,8 @@ export class Run {
       this.#pending.delete(call)
       wakeup.notify()
       if (!actor.owesResponse || isRetry !== this.retried.has(actor.index)) return
-      if (!actor.isSilent && actor.open.length === 0)
-        context.profile.thinkTimes.recordGap(actor.point, '', actor.idleMs)
+      if (!actor.isSilent && actor.open.length === 0) recordGap(this.#state, actor, '')
+      context.profile.refute(actor.point, '')
       actor.respond(response)
       gate.activeAt = this.#state.progressAt = actor.activeAt
       gate.releaseDeferred()

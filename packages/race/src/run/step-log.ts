@@ -1,4 +1,4 @@
-import type { Poll } from '../step-evidence.ts'
+import type { Delivery } from '../offer.ts'
 import type { Command, Connection } from '../proxy/connection.ts'
 import type { RaceStep, StatementStep } from '../result.ts'
 import type { Actor } from './actor.ts'
@@ -11,7 +11,6 @@ export class StepLog {
   readonly #sentAfter = new Map<Command, number>()
   /** An open transaction is numbered by its first step. */
   readonly #transactions = new Map<Connection, number>()
-  readonly #polls = new WeakMap<Actor, Poll>()
 
   get steps(): readonly RaceStep[] {
     return this.#steps
@@ -21,16 +20,8 @@ export class StepLog {
     this.#steps.push(step)
   }
 
-  /** Keeps the poll that gave a worker its job, for the worker's first step. */
-  addPoll(worker: Actor, { statement, reply }: Command): void {
-    if (reply !== undefined)
-      this.#polls.set(worker, { statement, reply, after: this.#steps.length })
-  }
-
   addCommand(actor: Actor, command: Command, fault?: StatementStep['fault']): void {
-    const poll = this.#polls.get(actor)
     const sentAfter = this.#sentAfter.get(command)
-    this.#polls.delete(actor)
     this.#indexes.set(command, this.#steps.length)
     this.add({
       type: 'statement',
@@ -40,12 +31,15 @@ export class StepLog {
       transaction: this.#transactions.get(command.connection),
       waitedUntil: undefined,
       fault,
-      ...(poll && { poll }),
       ...(sentAfter !== undefined && { sentAfter }),
     })
   }
 
-  addDelivery(worker: Actor, { statement, reply }: Omit<Poll, 'after'>, keepsCopy: boolean): void {
+  addDelivery(
+    worker: Actor,
+    { statement, reply = { type: 'ok' } }: Omit<Delivery, 'settled'>,
+    keepsCopy: boolean,
+  ): void {
     this.add({
       type: 'statement',
       actor: worker.index,

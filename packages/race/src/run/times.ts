@@ -73,8 +73,24 @@ function areEquallyFar(a: Timed<number>, b: Timed<number>, roundingMs: number): 
   })
 }
 
-function msOf(text: string): number {
+export function isTime(text: string): boolean {
+  return withoutTimes(text) === '\0'
+}
+
+/** The text with each of its times moved ahead. */
+export function shiftedBy(text: string, ms: number): string {
+  return text.replaceAll(time, (one) => {
+    const shifted = msOf(one) + ms
+    if (one.includes('-')) return new Date(shifted).toISOString().replace('T', ' ').slice(0, -1)
+    return String(Math.ceil(shifted / msPerUnitOf(one)))
+  })
+}
+
+export function msOf(text: string): number {
   if (text.includes('-')) return Date.parse(`${text.replace(' ', 'T')}Z`)
-  const digits = text.replace(/\..*/, '').length
-  return Number(text) * 10 ** (13 - digits)
+  return Number(text) * msPerUnitOf(text)
+}
+
+function msPerUnitOf(number: string): number {
+  return 10 ** (13 - number.replace(/\..*/, '').length)
 }

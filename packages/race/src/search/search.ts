@@ -4,9 +4,9 @@ import { Calibration } from '../oracle/calibration.ts'
 import { failuresOf, isFailed } from '../oracle/failures.ts'
 import { hasProc } from '../processes/process-tree.ts'
 import { RaceError } from '../race-error.ts'
-import { isExpiry, isMessageExpiry, type Outcome } from '../oracle/outcome.ts'
+import { isMessageExpiry, type Outcome } from '../oracle/outcome.ts'
 import type { RaceCoverage, RaceDoubt, RaceFinding, RaceResult } from '../result.ts'
-import type { Harness } from '../run/harness.ts'
+import { type Harness, TimeLimitError } from '../run/harness.ts'
 import { pauseMsOf } from '../run/injector.ts'
 import type { Profile } from '../run/profile.ts'
 import type { RunOptions } from '../run/run.ts'
@@ -17,6 +17,7 @@ import { Notes, shownMax } from './notes.ts'
 import { Pruning } from './pruning.ts'
 import type { RacePlan } from '../schedule/plan.ts'
 import { runTrial, type Trial, type TrialOptions, unexplainedErrorsOf } from './trial.ts'
+import { unreachedOf } from './unreached.ts'
 import { verdictOf } from './verdict.ts'
 
 /** How often a plan is run, until a run follows it without having to learn something. */
@@ -42,11 +43,14 @@ export class Search {
   /** The keys that are doubted already. */
   readonly #unclear = new Set<string>()
   readonly #counts = { schedules: 0, leftPlan: 0, stuck: 0, repaired: 0 }
+  #phase: RaceProgress['phase'] = 'calibrating'
+  /** 1 while a schedule runs. */
+  #running = 0
   #searchMs = 0
   /** Confirmed wrong data, which ends the search. */
   #violation: RaceFinding | undefined
-  /** A confirmed failure of a request. The search goes on, since wrong data would be worse. */
-  #failedRequest: RaceFinding | undefined
+  /** A confirmed failure of a request, or a wrong response. The search goes on, since wrong data would be worse. */
+  #badResponse: RaceFinding | undefined
   /** The first schedule behind a doubt. */
   #suspect: RaceFinding | undefined
   /** A fault may have left a process with a dead connection, or in a state of its own. */
@@ -68,26 +72,29 @@ export class Search {
   }
 
   get #finding(): RaceFinding | undefined {
-    return this.#violation ?? this.#failedRequest ?? this.#suspect
+    return this.#violation ?? this.#badResponse ?? this.#suspect
   }
 
   get serialRuns(): Calibration['firstPass'] {
     return this.#calibration.firstPass
   }
 
-  async run(timeLimitMs: number): Promise<RaceResult> {
+  async run(): Promise<RaceResult> {
     const { replay } = this.#options
-    this.#report('calibrating')
-    if (await this.#calibration.calibrate()) {
-      if (replay === undefined) await this.#explore(timeLimitMs)
-      else await this.#replay(replay)
+    this.#harness.onProgress = () => this.#report()
+    try {
+      if (await this.#calibration.calibrate())
+        await (replay === undefined ? this.#explore() : this.#replay(replay))
+    } catch (error) {
+      if (!(error instanceof TimeLimitError)) throw error
+      this.#doubts.push({ code: 'time-limit', detail: `${this.#frontier.size + this.#running}` })
     }
     const order = this.#calibration.failingOrder
     if (order !== undefined && this.#violation === undefined)
-      await this.#confirmQueueFailure({ order })
+      await this.#replaying(() => this.#confirmQueueFailure({ order }))
     await this.#checkFootprint()
     this.#harness.checkTraffic()
-    if (this.#harness.isDistorted) this.#violation = this.#failedRequest = this.#suspect = undefined
+    if (this.#harness.isDistorted) this.#violation = this.#badResponse = this.#suspect = undefined
     return this.#result()
   }
 
@@ -95,7 +102,7 @@ export class Search {
   async #checkFootprint(): Promise<void> {
     const harness = this.#harness
     if (await harness.deployment.stores.findMissedWrites()) {
-      this.#violation = this.#failedRequest = this.#suspect = undefined
+      this.#violation = this.#badResponse = this.#suspect = undefined
       harness.profile.revise()
       // The write may be the setup's, which runs again after a restart.
       await harness.killReplicas()
@@ -103,30 +110,31 @@ export class Search {
     for (const shape of this.#hiddenSteps.doubted) harness.doubt('procedure', shape)
   }
 
-  async #explore(timeLimitMs: number): Promise<void> {
+  async #explore(): Promise<void> {
     const harness = this.#harness
     const { settings, deployment } = harness
     const expiring = await deployment.stores.expiring(settings.expireMs + 2 * pauseMsOf(settings))
     const pruning = new Pruning(this.#frontier, deployment.stores.footprint, settings, expiring)
     const began = this.#harness.clock.elapsed()
-    while (this.#harness.clock.elapsed() - began < timeLimitMs && this.#counts.stuck < stuckMax) {
+    while (this.#counts.stuck < stuckMax) {
       const plan = this.#frontier.take()
       if (plan === undefined) break
+      this.#phase = 'searching'
+      this.#running = 1
       const trial = await this.#follow(plan)
-      this.#searchMs = this.#harness.clock.elapsed() - began
+      this.#running = 0
+      this.#searchMs = harness.clock.elapsed() - began
       await this.#assess(trial)
       if (this.#violation !== undefined || this.isOutdated || harness.isDistorted) return
+      if (this.#calibration.keepsState) return
       await pruning.add(trial.hasFollowedPlan ? trial.branches : [], trial.steps)
-      this.#report('searching')
     }
-    if (this.#frontier.size > 0 && this.#counts.stuck < stuckMax)
-      this.#doubts.push({ code: 'time-limit', detail: `${this.#frontier.size}` })
+    this.#report()
     // Work and state that only a concurrent run causes show here at the latest.
     await harness.watchIdle(harness.settings.settleMs / 2)
     await this.#recalibrate()
-    const [only, second] = harness.settings.requests
-    if (only !== undefined && second === undefined && this.#counts.schedules === 1)
-      this.#doubts.push({ code: 'nothing-to-order', detail: lineOf(only) })
+    if (this.#counts.stuck < stuckMax)
+      this.#doubts.push(...(await unreachedOf(harness, this.#counts.schedules)))
   }
 
   async #replay(plan: RacePlan): Promise<void> {
@@ -145,17 +153,22 @@ export class Search {
     await this.#try({ plan, breakpoint, isCrashReal: true, awaitsRepair: false })
   }
 
-  /** A plan that names no delivery may be one of 0.4. If it does not fail as it is, it runs as it would have then. */
+  /** A plan that names no poll may be one of 0.5, and without a delivery one of 0.4. If it does not fail as it is, it runs as it would have then. */
   async #followSaved(plan: RacePlan): Promise<Trial> {
     const { profile, deployment } = this.#harness
     const shapes = plan.flatMap(({ after, shape }) => [after?.shape ?? shape, shape])
-    const mayBeOld =
-      deployment.queues.broker === undefined &&
-      profile.deliveries.size > 0 &&
-      !shapes.some((shape) => profile.deliveries.has(shape))
+    const polls = profile.jobs.map(({ statement }) => statement.shape)
+    const lacks = (all: readonly string[]): boolean =>
+      all.length > 0 && !shapes.some((shape) => all.includes(shape))
+    const readings = [
+      ...(lacks(polls) ? (['polls'] as const) : []),
+      ...(deployment.queues.broker === undefined && lacks([...profile.deliveries])
+        ? (['own-number', 'feeders-number'] as const)
+        : []),
+    ]
     profile.oldWorkers = undefined
     let best = await this.#follow(plan)
-    for (const reading of mayBeOld ? (['own-number', 'feeders-number'] as const) : []) {
+    for (const reading of readings) {
       const hasFailed = best.problem !== undefined || best.stuck !== undefined
       if ((best.hasFollowedPlan && hasFailed) || this.isOutdated) break
       const before: Profile['oldWorkers'] = profile.oldWorkers
@@ -200,15 +213,25 @@ export class Search {
     if (trial.timedOut !== undefined) this.#harness.doubt('client-timeout', trial.timedOut)
     if (this.isOutdated || this.#harness.isDistorted) return
     if (trial.queueFailure !== undefined)
-      return this.#confirmQueueFailure({ plan: trial.taken.plan }, trial)
-    if (trial.problem?.type === 'wrong') await this.#confirm(trial)
+      return this.#replaying(() => this.#confirmQueueFailure({ plan: trial.taken.plan }, trial))
+    if (trial.problem?.type === 'wrong') await this.#replaying(() => this.#confirm(trial))
     if (this.#violation !== undefined || this.isOutdated) return
-    if (hasFailedRequest(trial)) return this.#confirmFailedRequest(trial)
+    if (trial.problem?.type === 'wrong-response' || hasFailedRequest(trial))
+      return this.#badResponse ? undefined : this.#replaying(() => this.#confirmResponse(trial))
     if (trial.problem !== undefined) return this.#doubtKeys(trial, trial.problem.outcome)
     if (trial.stuck === undefined) return
     // The others may wait for what only a restart releases, such as a prepared branch.
-    if (isCrashSpared(trial)) return this.#confirm(trial)
+    if (isCrashSpared(trial)) return this.#replaying(() => this.#confirm(trial))
     this.#recordStuck(trial)
+  }
+
+  /** A failure that was found in time is replayed to the end. */
+  async #replaying(confirm: () => Promise<void>): Promise<void> {
+    const { hasTimeLimit } = this.#harness
+    this.#phase = 'replaying'
+    this.#harness.hasTimeLimit = false
+    await confirm()
+    this.#harness.hasTimeLimit = hasTimeLimit
   }
 
   #recordStuck(trial: Trial): void {
@@ -235,31 +258,33 @@ export class Search {
   async #learnMore({ steps }: Outcome): Promise<void> {
     await this.#harness.watchIdle(1_000)
     await this.#recalibrate()
-    if (steps.some(isExpiry)) await this.#calibration.tryExpiry()
+    await this.#calibration.tryExpiry(steps)
   }
 
-  async #confirmFailedRequest(found: Trial): Promise<void> {
-    if (this.#failedRequest !== undefined) return
+  async #confirmResponse(found: Trial): Promise<void> {
     const { replays = 5 } = this.#options
-    this.#report('replaying')
     if (found.problem !== undefined) await this.#learnMore(found.problem.outcome)
     const { oracle } = this.#calibration
     const failures = found.problem
       ? failuresOf(found.problem.outcome, oracle, this.#harness.settings)
       : []
-    if (this.isOutdated || (found.failures.some(isFailed) && !failures.some(isFailed))) return
+    const type = found.problem?.type === 'wrong-response' ? 'wrong-response' : 'failed-request'
+    const isExplained =
+      found.problem?.type === 'wrong-response'
+        ? !oracle.judge(found.problem.outcome).isWrong
+        : found.failures.some(isFailed) && !failures.some(isFailed)
+    if (this.isOutdated || this.#calibration.keepsState || isExplained) return
     const failed: Trial[] = []
     for (let count = 0; count < replays; count++) {
       const trial = await this.#try({ plan: found.taken.plan, awaitsRepair: true })
-      if (trial.problem?.type === 'failed-request') failed.push(trial)
+      if (trial.problem?.type === type) failed.push(trial)
     }
-    this.#failedRequest = this.#conclude(found, failed, replays / 2)
+    this.#badResponse = this.#conclude(found, failed, replays / 2)
   }
 
   /** A queue's failure counts if it comes again. */
   async #confirmQueueFailure(options: RunOptions, found?: Trial): Promise<void> {
     const { replays = 5 } = this.#options
-    this.#report('replaying')
     const trials: Trial[] = []
     for (let count = 0; count < replays; count++)
       trials.push(await this.#try({ ...options, isCrashReal: true, awaitsRepair: false }))
@@ -273,10 +298,13 @@ export class Search {
   async #confirm(found: Trial): Promise<void> {
     const { plan } = found.taken
     const { replays = 5 } = this.#options
-    this.#report('replaying')
     if (this.#harness.settings.invariant === undefined && found.problem !== undefined) {
       await this.#learnMore(found.problem.outcome)
-      if (this.isOutdated || !this.#calibration.oracle.judge(found.problem.outcome).isWrong) return
+      const { isWrong, hasWrongData } = this.#calibration.oracle.judge(found.problem.outcome)
+      if (this.isOutdated || this.#calibration.keepsState || !isWrong) return
+      const problem = { ...found.problem, type: 'wrong-response' } as const
+      if (!hasWrongData)
+        return this.#badResponse ? undefined : this.#confirmResponse({ ...found, problem })
     }
     const failed: Trial[] = []
     let isCrashReal = true
@@ -338,9 +366,11 @@ export class Search {
     this.#mayBeDamaged = false
   }
 
-  #report(phase: RaceProgress['phase']): void {
+  #report(): void {
     this.#options.onProgress?.({
-      phase,
+      phase: this.#phase,
+      serialRuns: this.#calibration.runs,
+      restarts: this.#harness.restarts,
       schedules: this.#counts.schedules,
       queued: this.#frontier.size,
     })
@@ -379,9 +409,11 @@ export class Search {
     if (settings.invariant === undefined && this.#violation === undefined)
       for (const detail of this.#calibration.oracle.doubtful.slice(0, shownMax))
         doubts.push({ code: 'uncompared', detail })
+    for (const detail of [...this.#harness.profile.unfinished].slice(0, unclearMax))
+      doubts.push({ code: 'pending-work', detail })
     if (leftPlan > 0) doubts.push({ code: 'left-plan', detail: `${leftPlan}` })
     return {
-      verdict: verdictOf((this.#violation ?? this.#failedRequest) !== undefined, doubts),
+      verdict: verdictOf((this.#violation ?? this.#badResponse) !== undefined, doubts),
       isReplay: this.#options.replay !== undefined,
       requests: settings.requests.map(lineOf),
       invariant: settings.invariant,

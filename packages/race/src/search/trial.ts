@@ -11,8 +11,8 @@ import type { Branch } from '../schedule/scheduler.ts'
 
 /** What is wrong with a run. */
 interface Problem {
-  /** `wrong` data is the worst. With `failed-request` the data is right, and with `unclear` it may be. */
-  readonly type: 'wrong' | 'failed-request' | 'unclear'
+  /** `wrong` data is the worst. With `failed-request` and `wrong-response` the data is right, and with `unclear` it may be. */
+  readonly type: 'wrong' | 'failed-request' | 'wrong-response' | 'unclear'
   readonly outcome: Outcome
 }
 
@@ -158,14 +158,14 @@ async function assess(
   })
   if (invariant === undefined) {
     const outcome = await read()
-    const { isWrong, unclear, excused } = oracle.judge(outcome)
-    const type = isWrong
-      ? 'wrong'
-      : hasFailed
-        ? 'failed-request'
-        : unclear.length > 0
-          ? 'unclear'
-          : undefined
+    const { isWrong, hasWrongData, unclear, excused } = oracle.judge(outcome)
+    const types = [
+      hasWrongData && 'wrong',
+      isWrong && 'wrong-response',
+      hasFailed && 'failed-request',
+      unclear.length > 0 && 'unclear',
+    ] as const
+    const type = types.find((one) => one !== false)
     return { problem: type && { type, outcome }, excused: isWrong ? [] : excused }
   }
   const holds = await harness.deployment.stores.holds(

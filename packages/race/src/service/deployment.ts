@@ -1,6 +1,6 @@
 import type { InterruptibleClock } from '@lockstep/process'
 import type { RaceResponse, RequestSettings, Settings } from '../file/settings.ts'
-import type { Connection, ProxyListener } from '../proxy/connection.ts'
+import type { Command, Connection, ProxyListener } from '../proxy/connection.ts'
 import type { Queues } from '../queues/queues.ts'
 import type { Stores } from '../stores/stores.ts'
 
@@ -14,8 +14,8 @@ export interface Replica {
   readonly output: readonly string[]
   /** Without a listener, every command passes at once. */
   listener: Omit<ProxyListener, 'onUnreadable'> | undefined
-  /** The shapes of the statements that passed without a listener, and changed no row. */
-  readonly unobserved: ReadonlySet<string>
+  /** By shape, the latest command that passed without a listener. */
+  readonly unobserved: ReadonlyMap<string, Pick<Command, 'statement' | 'reply'>>
   /** Resolves once it serves HTTP and has connected through its proxy. */
   start(): Promise<void>
   /** Kills it with its descendants, and cuts its connections. */

@@ -43,8 +43,8 @@ export class Links implements ProxyListener {
   evidence: Evidence = new Evidence()
   /** The servers to which the current process has logged in. */
   readonly reached: Set<Store> = new Set()
-  /** The shapes of the statements that passed without a listener, and changed no row. */
-  readonly unobserved: Set<string> = new Set()
+  /** By shape, the latest command that passed without a listener. */
+  readonly unobserved: Map<string, Pick<Command, 'statement' | 'reply'>> = new Map()
   readonly #index: number
   readonly #context: LinkContext
   readonly #proxies: Proxy[] = []
@@ -98,9 +98,8 @@ export class Links implements ProxyListener {
       this.#context.servers.mysql.onExecuted(statement)
     if (this.#context.queues.redis?.onDone(command)) return
     if (this.listener !== undefined) return this.listener.onDone(command)
-    const hasChangedRows = reply?.type === 'changed' && reply.count > 0
-    if (!hasChangedRows && this.unobserved.size < unobservedMax)
-      this.unobserved.add(statement.shape)
+    if (this.unobserved.size < unobservedMax)
+      this.unobserved.set(statement.shape, { statement, reply })
   }
 
   onEvent(connection: Connection, event: Parameters<ProxyListener['onEvent']>[1]): void {

@@ -85,7 +85,7 @@ export class ServiceReplica implements Replica, GuardedReplica {
     this.#links.listener = listener
   }
 
-  get unobserved(): ReadonlySet<string> {
+  get unobserved(): Replica['unobserved'] {
     return this.#links.unobserved
   }
 

@@ -63,6 +63,7 @@ export function storesOf({ mysql, redis, rabbitmq }: Servers, check: () => void)
       check()
       return mysql.holds(invariant, after)
     },
+    count: (query) => mysql.count(query),
     footprint: mysql.footprint,
     findMissedWrites: () => mysql.findMissedWrites(),
     hasSetupIds: () => mysql.counters.hasSetupIds,

@@ -49,6 +49,8 @@ export interface Stores {
   contents(skip: (name: string) => boolean): Promise<Contents>
   /** Undefined for NULL or no row. With several rows, each must hold. Anything but one column of 0 or 1 is a `bad-file`. */
   holds(invariant: string, after: readonly string[]): Promise<boolean | undefined>
+  /** The number that a query gives, or undefined if the server refuses the query. */
+  count(query: string): Promise<number | undefined>
   /** MySQL's open connections by id, and whether each waits for a lock now. */
   threads(): Promise<ReadonlyMap<number, boolean>>
   /** How many Redis clients wait in a blocking command. */

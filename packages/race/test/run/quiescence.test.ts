@@ -38,7 +38,7 @@ test.each([[['jobs']], [['jobs', 'outbox']]])(
   'the pollers %j get their first wait, and do not prolong it',
   async (shapes) => {
     const { run, quiescence } = polling(shapes)
-    expect(await quiescence.reach(undefined)).toBe(true)
+    expect(await quiescence.reach()).toBe(true)
     expect(run.context.clock.elapsed()).toBeGreaterThanOrEqual(600)
   },
 )
@@ -48,7 +48,7 @@ test('a poller does not stall a run if its worker is known to think for longer t
   const { thinkTimes } = run.context.profile
   thinkTimes.recordSilence(run.actors[0].point, 600)
   thinkTimes.recordGap(run.actors[0].point, 'update jobs', 400)
-  expect(await quiescence.reach(undefined)).toBe(true)
+  expect(await quiescence.reach()).toBe(true)
   expect(run.context.clock.elapsed()).toBeGreaterThanOrEqual(400)
 })
 
@@ -61,7 +61,7 @@ test.each([false, true])(
     request.complete({ statement: { shape: 'SET lock' }, reply: { type: 'closed' } })
     request.broken = isBroken ? request.last : undefined
     run.actors.push(request)
-    expect(await quiescence.reach(undefined)).toBe(true)
+    expect(await quiescence.reach()).toBe(true)
     expect(run.context.clock.elapsed() > 3_000).toBe(isBroken)
   },
 )

@@ -184,10 +184,14 @@ export const en: Words = {
       `A schedule left the key ${detail} as no serial order does. That is harmless if it only counts attempts, generates ids or caches: then name it in "ignore". Otherwise it is a bug.`,
     'unclear-response': (detail) =>
       `Only a race gives this response, and no lock or conditional write explains it: ${detail}. Look for an exception in the service's log, or for data that is half written. If it is an intended refusal, list its code in "tolerate", such as 500.`,
+    'pending-work': (detail) =>
+      `The requests left work for a job that did not do it in time, so that code was not tested: ${detail}. Shorten the job's period or delay for the search, raise "settleMs" above it, or call the job by a request. If it does not matter, name its table or key in "ignore".`,
+    'invariant-unreached': (detail) =>
+      `No run wrote what the invariant reads, so it could not fail: ${detail}. If a job does that, shorten its period for the search, or call it by a request. Otherwise check the requests and the invariant.`,
     'nothing-to-order': (detail) =>
       `${detail} is the only request, and no fault gave it another schedule. Add a second request, or a fault in "faults".`,
     'time-limit': (detail) =>
-      `The time ran out with at least ${counted(Number(detail), 'schedule', detail)} left. Raise "timeLimitMs", or lower "bound".`,
+      `The time ran out ${detail === '0' ? 'before the last serial runs' : `with at least ${counted(Number(detail), 'schedule', detail)} left`}. Raise "timeLimitMs", or lower "bound".`,
   },
   replayLeftPlan:
     'The service no longer sends the statements of the recorded schedule. If you have changed it, search again.',

@@ -13,7 +13,7 @@ import { Footprint } from '../footprint.ts'
 import type { Contents, Snapshot } from '../stores.ts'
 import { administratorOf, createAccount } from './account.ts'
 import { Catalog, isNamedBy } from './catalog.ts'
-import { isRefusal, quoted, SqlClient } from './client.ts'
+import { ignoreRefusal, isRefusal, quoted, SqlClient } from './client.ts'
 import { Counters } from './counters.ts'
 import { readDefinitions } from './definitions.ts'
 import { databaseNamedBy, otherDatabases } from './other-databases.ts'
@@ -149,6 +149,11 @@ export class MysqlStore {
       )
     if (rows.some(([cell]) => cell === '0')) return false
     return rows.length > 0 && rows.every(([cell]) => cell === '1') ? true : undefined
+  }
+
+  async count(query: string): Promise<number | undefined> {
+    const rows = await this.#parts.reader.rows(query).catch(ignoreRefusal)
+    return rows ? Number(rows[0]?.[0]) : undefined
   }
 
   async threads(): Promise<ReadonlyMap<number, boolean>> {

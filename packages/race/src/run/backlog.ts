@@ -1,0 +1,77 @@
+/** Asks a job's own query whether there is work, so that nobody has to wait for the job to find out. */
+import { jsonIn } from '../file/json.ts'
+import { tokensOf } from '../proxy/sql/sql-statement.ts'
+import { words } from '../proxy/words.ts'
+import type { Statement } from '../statement.ts'
+import type { RunContext } from './run-state.ts'
+import { isTime, msOf, shiftedBy, withoutTimes } from './times.ts'
+
+const afterCondition = words('group having window order limit for lock into ;')
+const collectionRead = /^([LRS]POP|LMOVE|RPOPLPUSH|[LZ]RANGE|ZREVRANGE|ZPOP|SMEMBERS|HGETALL|EVAL)/
+const clockCall =
+  /\b(now|sysdate|(current_|utc_|local)timestamp)\b( ?\( ?\d? ?\))?|\bunix_timestamp ?\( ?\)/gi
+
+/** When a poll is thought to be sent. */
+export interface PollTime {
+  /** How long ago the service read its clock for the statement. */
+  readonly ageMs: number
+  readonly aheadMs: number
+}
+
+/** How many rows or members a poll would find. Undefined where only the poll itself can tell. */
+export async function backlogOf(
+  poll: Statement,
+  time: PollTime,
+  { deployment: { stores }, clock }: RunContext,
+): Promise<number | undefined> {
+  if (poll.store === 'mysql') {
+    const query = countingQueryOf(poll, time)
+    return query === undefined ? undefined : stores.count(query)
+  }
+  if (!collectionRead.test(poll.shape)) return undefined
+  const { keys } = await stores.contents((name) => !poll.reads.includes(name))
+  // A script may name any key. Only a member with a time, as in a delay queue, is known to be work.
+  const isDue = (value: unknown): boolean =>
+    isTime(String(value)) ? msOf(String(value)) <= clock.wall() + time.aheadMs : !isScript(poll)
+  return [...keys.values()].flatMap((text) => Object.values(jsonIn(text) ?? {})).filter(isDue)
+    .length
+}
+
+export function hasTime({ text }: Statement): boolean {
+  return withoutTimes(text).replace(clockCall, '') !== text
+}
+
+export function isScript({ shape }: Statement): boolean {
+  return shape.startsWith('EVAL')
+}
+
+/** Whether a statement that a start sent, and that found nothing, looks for work. A lookup by id fills a cache instead. */
+export function isJobsQuery({ store, shape }: Statement): boolean {
+  if (store === 'redis') return collectionRead.test(shape)
+  return (
+    /^(select|update|delete) .*\b(where|limit) /.test(shape) && !/id`? (= \?|in \()/.test(shape)
+  )
+}
+
+/** Counts the rows that the condition of a `SELECT`, an `UPDATE` or a `DELETE` matches. */
+export function countingQueryOf(poll: Statement, { ageMs, aheadMs }: PollTime): string | undefined {
+  const tokens = tokensOf(poll)
+  const verb = tokens[0]?.word ?? ''
+  if (!['select', 'update', 'delete'].includes(verb)) return undefined
+  let [source, depth, isCopied] = ['', 0, verb === 'update']
+  for (const { word, text, type, isAfterSpace } of tokens.slice(1)) {
+    depth += Number(word === '(') - Number(word === ')')
+    const clause = depth === 0 ? word : ''
+    if (type === 'opaque' || clause === 'union') return undefined
+    if (afterCondition.has(clause)) break
+    if (clause === 'set' || clause === 'where') isCopied = clause === 'where'
+    const shifted = type === 'literal' ? shiftedBy(text, ageMs + aheadMs) : text
+    if (isCopied) source += isAfterSpace ? ` ${shifted}` : shifted
+    else if (clause === 'from') isCopied = true
+  }
+  const seconds = aheadMs / 1_000
+  const ahead = source.replaceAll(clockCall, (call) =>
+    /^unix/i.test(call) ? `(${call} + ${seconds})` : `(${call} + interval ${seconds} second)`,
+  )
+  return source === '' ? undefined : `select count(*) from ${ahead.trim()}`
+}

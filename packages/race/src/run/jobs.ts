@@ -1,0 +1,180 @@
+/**
+ * A job is a timer that polls for work, such as the relay of an outbox. Its poll waits at the gate, and is an offer
+ * while it would find something. The search delivers it like a message, and it is then its worker's first step.
+ */
+import { type Consumer, type Delivery, type Offer, rounds } from '../offer.ts'
+import type { Command } from '../proxy/connection.ts'
+import type { StatementStep } from '../result.ts'
+import { backlogOf, isScript } from './backlog.ts'
+import type { Gate } from './gate.ts'
+import type { BackgroundStatement } from './profile.ts'
+import { outlineOf } from './replies.ts'
+import type { RunState } from './run-state.ts'
+import { statementsIn } from './step-log.ts'
+
+/** Work that is due later than this counts as housekeeping. */
+const horizonMs = 2 * 24 * 3_600_000
+
+/** A poll that was delivered. */
+interface Round {
+  readonly command: Command
+  readonly gate: Gate
+  /** The number of changes to the job's data before it. */
+  readonly version: number
+}
+
+/** The jobs of one run. */
+export class Jobs {
+  readonly #run: RunState
+  readonly #gates: readonly Gate[]
+  readonly #rounds: Round[] = []
+  /** The jobs that have work, as of the latest `offers`. */
+  #busy: readonly BackgroundStatement[] = []
+  /** By replica and shape: the polls that were awaited in vain. They may come after the next step. */
+  readonly #missed = new Map<string, number>()
+
+  constructor(run: RunState, gates: readonly Gate[]) {
+    this.#run = run
+    this.#gates = gates
+  }
+
+  async offers(): Promise<readonly Offer[]> {
+    const { jobs } = this.#run.context.profile
+    const hasWork = await Promise.all(jobs.map((job) => this.#hasWork(job)))
+    this.#busy = jobs.filter((_, index) => hasWork[index])
+    await this.#releaseIdle()
+    return this.#busy.flatMap((job) => this.#offerOf(job) ?? [])
+  }
+
+  /**
+   * Called when all is over. Doubts each poll that would find work of this run, now or later, which it has not been
+   * seen to do. Returns true if one has found its work meanwhile, so that the run goes on.
+   */
+  async noteLeftWork(): Promise<boolean> {
+    const { context, wakeup, log } = this.#run
+    const { profile, settings } = context
+    for (const known of profile.background.values()) {
+      const { statement, idleReply, stepPoints, isBlocking, feedsWorker } = known
+      const isIgnored = [...statement.reads, ...statement.writes].every(settings.ignore)
+      if (idleReply !== 'none' || stepPoints.size > 0 || isBlocking || isIgnored) continue
+      if (log.steps.length > 0 && this.#versionOf(known) === 0) continue
+      const now = (await this.#backlogOf(known, 0)) ?? 0
+      const isCleanup = statement.shape.startsWith('delete ')
+      const later = isCleanup ? 0 : ((await this.#backlogOf(known, horizonMs)) ?? 0) - now
+      if (log.steps.length === 0) known.initialBacklog = { now, later }
+      const { initialBacklog: initial = { now: 0, later: 0 } } = known
+      const isUnseen = feedsWorker
+        ? this.#busy.includes(known) && this.#latestOf(known).length === 0
+        : now > initial.now && !known.hasFoundWork && !isScript(statement)
+      if (isUnseen && !feedsWorker && !profile.unfinished.has(statement.shape))
+        if (await wakeup.until(() => known.hasFoundWork, settings.settleMs)) return true
+      if (isUnseen || later > initial.later) profile.unfinished.add(statement.shape)
+    }
+    return false
+  }
+
+  async #hasWork(job: BackgroundStatement): Promise<boolean> {
+    const isEmpty = ({ command }: Round): boolean =>
+      command.state === 'done' && outlineOf(command.reply) === job.idleReply
+    if (this.#latestOf(job).some(isEmpty)) return false
+    const backlog = await this.#backlogOf(job, this.#run.context.settings.settleMs)
+    return backlog === undefined ? this.#versionOf(job) > 0 : backlog > 0
+  }
+
+  /** Another replica finds the same rows only while a worker has them. A job that leaves them as they are gets them only a few times. */
+  #offerOf(job: BackgroundStatement): Offer | undefined {
+    const { shape, reads, writes } = job.statement
+    const latest = this.#latestOf(job)
+    const isAtWork = (gate: Gate): boolean =>
+      gate.actors.some((actor) => actor.job?.statement.shape === shape)
+    const replies = this.#roundsOf(job).map(({ command }) => JSON.stringify(command.reply))
+    const repeats = replies.filter((reply) => reply === replies.at(-1)).length
+    if (latest.some(({ gate }) => !isAtWork(gate))) return undefined
+    if (repeats > rounds.ordered + this.#run.context.settings.requests.length) return undefined
+    const consumers = this.#gates.flatMap((gate, replica): Consumer[] => {
+      const isMissed = this.#missed.get(`${replica} ${shape}`) === this.#run.log.steps.length
+      if (isMissed || isAtWork(gate) || !job.senders.has(gate.replica)) return []
+      const deliver = (): Promise<Delivery | undefined> => this.#awaitPoll(job, gate)
+      return [{ identity: {}, replica, state: 'returning', deliver }]
+    })
+    const queue = [...new Set([...reads, ...writes])].join(', ')
+    return { id: shape, shape, queue, round: 1, consumers, canRedeliver: false, isVisible: true }
+  }
+
+  /** A poll with a time in it finds nothing if it was sent too early. Then the next one is awaited. */
+  async #awaitPoll(job: BackgroundStatement, gate: Gate): Promise<Delivery | undefined> {
+    const { context, wakeup, log } = this.#run
+    const { shape } = job.statement
+    const deadline = context.clock.elapsed() + 2 * context.settings.settleMs
+    while (context.clock.elapsed() < deadline) {
+      await this.#releaseIdle()
+      const command = gate.polls.find(({ statement }) => statement.shape === shape)
+      if (command === undefined) await wakeup.next(deadline - context.clock.elapsed())
+      else if (command.connection.queue[0] !== command) break
+      else if (await this.#isEarly(command, job)) await this.#pass([command])
+      else {
+        this.#rounds.push({ command, gate, version: this.#versionOf(job) })
+        return { statement: command.statement, poll: command, settled: undefined }
+      }
+    }
+    this.#missed.set(`${this.#gates.indexOf(gate)} ${shape}`, log.steps.length)
+    this.#run.progressAt = context.clock.elapsed()
+    return undefined
+  }
+
+  async #isEarly({ statement }: Command, job: BackgroundStatement): Promise<boolean> {
+    const time = { ageMs: 0, aheadMs: 0 }
+    return job.isCountable && (await backlogOf(statement, time, this.#run.context)) === 0
+  }
+
+  /** Jobs may share a thread, as in Spring, so a poll that will find nothing must not wait. */
+  #releaseIdle(): Promise<void> {
+    const isIdle = ({ statement }: Command): boolean =>
+      this.#busy.every((job) => job.statement.shape !== statement.shape)
+    return this.#pass(
+      this.#gates.flatMap(({ mode, polls }) => (mode === 'ordering' ? polls.filter(isIdle) : [])),
+    )
+  }
+
+  /** The next step must not overtake them. One that waits for a lock stays behind. */
+  async #pass(polls: readonly Command[]): Promise<void> {
+    const { wakeup, context } = this.#run
+    for (const poll of polls) poll.release()
+    const isSent = ({ state, statement }: Command): boolean =>
+      state === 'sent' && statement.kind === 'read'
+    await wakeup.until(() => !polls.some(isSent), context.settings.settleMs)
+  }
+
+  async #backlogOf(known: BackgroundStatement, aheadMs: number): Promise<number | undefined> {
+    const { context } = this.#run
+    const time = { ageMs: context.clock.elapsed() - known.sentAt, aheadMs }
+    return known.isCountable ? backlogOf(known.statement, time, context) : undefined
+  }
+
+  #roundsOf({ statement }: BackgroundStatement): readonly Round[] {
+    return this.#rounds.filter(({ command }) => command.statement.shape === statement.shape)
+  }
+
+  /** The rounds that have seen the data as it is now. */
+  #latestOf(job: BackgroundStatement): readonly Round[] {
+    const version = this.#versionOf(job)
+    return this.#roundsOf(job).filter((round) => round.version === version)
+  }
+
+  /** How many steps have changed the data that a poll names. */
+  #versionOf({ statement: { store, reads, writes } }: BackgroundStatement): number {
+    const { definitions } = this.#run.context.deployment.stores.footprint
+    const names = definitions.behind([...reads, ...writes])
+    const steps = statementsIn(this.#run.log.steps)
+    const changes = steps.filter(
+      ({ statement, reply }) =>
+        statement.store === store &&
+        statement.writes.some((name) => names.includes(name)) &&
+        (store === 'redis' || (reply.type === 'changed' && reply.count > 0)),
+    )
+    const isCommitted = ({ transaction }: StatementStep): boolean =>
+      transaction === undefined ||
+      steps.some((end) => end.transaction === transaction && end.statement.kind === 'commit')
+    return changes.filter(isCommitted).length
+  }
+}
