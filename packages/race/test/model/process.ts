@@ -1,0 +1,195 @@
+/** One incarnation of a replica: its threads, its pool for MySQL, and a Redis connection that its threads share, as with Lettuce. */
+import { queueReadOf } from '../../src/proxy/redis/queue-read.ts'
+import { isBlocking } from '../../src/proxy/redis/redis-statement.ts'
+import { eventOf } from './broker.ts'
+import { Connection } from './connection.ts'
+import { drive, redis } from './program.ts'
+import { redisCommandOf, statementOf } from './servers.ts'
+
+const poolSize = 10
+const never = new Promise(() => {})
+let lastThreadId = 0
+
+export class Process {
+  #all = []
+  #idle = []
+  #borrowers = []
+  #shared = new Map()
+  #consumers = []
+  #thinking = 0
+  #isDead = false
+  #routes
+  #link
+
+  /** `link` is its replica, which stands for the proxies. */
+  constructor(link, { routes, timers = [], consumers = [], listeners = [] }) {
+    this.#link = link
+    this.#routes = routes
+    for (const timer of timers) void this.#repeat(timer)
+    for (const consumer of consumers) void this.#consume(consumer)
+    for (const listener of listeners) this.#listen(listener)
+  }
+
+  get connections() {
+    return this.#all.filter(({ isClosed }) => !isClosed)
+  }
+
+  get isComputing() {
+    return this.#thinking > 0
+  }
+
+  async handle(path) {
+    const [, name, argument] = path.split('/')
+    await this.#think()
+    if (!Object.hasOwn(this.#routes, name)) return { status: 404, body: '' }
+    const result = await this.#run(this.#routes[name](argument))
+    if (result instanceof Error) return { status: 500, body: result.message }
+    return { status: result === false ? 409 : 200, body: String(result ?? true) }
+  }
+
+  kill() {
+    this.#isDead = true
+    for (const consumer of this.#consumers) this.#link.broker.consumers.delete(consumer)
+    for (const connection of this.#all) connection.cut()
+  }
+
+  /** Without `overlaps`, the period begins when a round has ended, as with Spring's `fixedDelay`. */
+  async #repeat({ firstMs, periodMs, overlaps, work }) {
+    await this.#sleep(firstMs ?? periodMs)
+    for (;;) {
+      const round = this.#run(work())
+      if (!overlaps) await round
+      await this.#sleep(periodMs)
+    }
+  }
+
+  async #consume({ key, work }) {
+    function* take() {
+      const got = yield* redis('BRPOP', key, 2)
+      if (got !== null) yield* work(got[1])
+    }
+    for (;;) await this.#run(take())
+  }
+
+  #listen({ queue, work }) {
+    const { broker, index } = this.#link
+    const consumer = { queue, replica: index, isBusy: false }
+    consumer.deliver = ({ body, round }) => {
+      const connection = this.#open('rabbitmq')
+      const answer = async () => {
+        await this.#think()
+        const isFailed = (await this.#run(work(body))) instanceof Error
+        const type = isFailed ? 'requeue' : 'ack'
+        const result = await this.#toBroker(connection, eventOf(type, queue, body), () => {})
+        return isFailed || result instanceof Error
+      }
+      consumer.isBusy = true
+      const lost = new Promise((resolve) => (connection.onClose = () => resolve(true)))
+      const settled = Promise.race([answer(), lost]).then((comesBack) => {
+        if (comesBack) broker.add(queue, body, round + 1)
+        this.#all = this.#all.filter((one) => one !== connection)
+        consumer.isBusy = false
+      })
+      return {
+        statement: eventOf('deliver', queue, body),
+        reply: { type: 'ok' },
+        settled,
+        connection,
+      }
+    }
+    this.#consumers.push(consumer)
+    broker.consumers.add(consumer)
+  }
+
+  /** Resolves with the thread's result, or with its error. */
+  #run(thread) {
+    const own = {}
+    return drive(thread, (effect) => this.#perform(effect, own)).catch((error) => error)
+  }
+
+  async #perform(effect, own) {
+    const { type, ms, thread, queue, body } = effect
+    const { clock, broker } = this.#link
+    if (type === 'now') return clock.wall()
+    if (type === 'sleep') return this.#sleep(ms)
+    if (type === 'spawn') return void this.#think().then(() => this.#run(thread))
+    if (type === 'publish') {
+      const statement = eventOf('publish', queue, body)
+      return void this.#toBroker(this.#sharedTo('rabbitmq'), statement, () =>
+        broker.add(queue, body),
+      )
+    }
+    const result = await (type === 'sql' ? this.#query(effect, own) : this.#command(effect))
+    await this.#think()
+    if (result instanceof Error) throw result
+    return result
+  }
+
+  async #query(effect, own) {
+    const connection = own.connection ?? (await this.#borrow())
+    const execute = () => this.#link.servers.execute(connection, effect)
+    const result = await connection.send({ statement: statementOf(effect) }, execute)
+    own.connection = connection.isInTransaction ? connection : undefined
+    if (own.connection === undefined) this.#giveBack(connection)
+    return result
+  }
+
+  #command(effect) {
+    const command = redisCommandOf(effect.words)
+    const request = {
+      statement: statementOf(effect),
+      isBlocking: isBlocking(command),
+      queueRead: queueReadOf(command, { database: 0 }),
+    }
+    const connection = this.#sharedTo('redis', request.isBlocking ? effect.words[1] : '')
+    return connection.send(request, () => this.#link.servers.execute(connection, effect))
+  }
+
+  #toBroker(connection, statement, apply) {
+    if (connection.isClosed) return Promise.resolve(new Error('Connection lost'))
+    return connection.send({ statement }, async () => {
+      await this.#link.serverClock.sleep(0.2)
+      apply()
+      return { reply: { type: 'ok' } }
+    })
+  }
+
+  async #borrow() {
+    const idle = this.#idle.pop()
+    if (idle !== undefined) return idle.isClosed ? this.#open('mysql') : idle
+    if (this.#all.filter(({ store }) => store === 'mysql').length < poolSize)
+      return this.#open('mysql')
+    await new Promise((resolve) => this.#borrowers.push(resolve))
+    return this.#isDead ? never : this.#borrow()
+  }
+
+  #giveBack(connection) {
+    this.#idle.push(connection)
+    this.#borrowers.shift()?.()
+  }
+
+  #sharedTo(store, name = '') {
+    if (this.#shared.get(store + name)?.isClosed !== false)
+      this.#shared.set(store + name, this.#open(store))
+    return this.#shared.get(store + name)
+  }
+
+  #open(store) {
+    const connection = new Connection(store, ++lastThreadId, this.#link)
+    this.#all.push(connection)
+    return connection
+  }
+
+  async #think() {
+    this.#thinking++
+    const thinkMs = this.#link.machine.about(this.#link.thinkMs)
+    // A stalled thread does not look busy, as when it waits for a disk.
+    void this.#link.serverClock.sleep(thinkMs).then(() => this.#thinking--)
+    await this.#sleep(thinkMs)
+  }
+
+  async #sleep(ms) {
+    await this.#link.clock.sleep(ms)
+    if (this.#isDead) await never
+  }
+}
