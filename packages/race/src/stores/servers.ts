@@ -20,7 +20,7 @@ export async function openServers(
   context: StartContext,
   failure: AbortController,
 ): Promise<Servers> {
-  const schema = await readSchema(settings.schema)
+  const schema = await readSchema(settings.schema, settings.directory)
   const redis = await RedisStore.open(settings.redis, context)
   const namesRedis = /\{\{\s*redis\./.test([settings.start, ...Object.values(settings.env)].join())
   if (redis === undefined && (namesRedis || settings.keys.length > 0)) throw missingRedis()

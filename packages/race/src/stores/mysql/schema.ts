@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
 import { messageOf } from '@lockstep/process/async'
 import { maskSpans, warnOnce } from '@lockstep/process/internal'
 import { readText } from '../../file/text-file.ts'
@@ -8,7 +10,7 @@ import { readBinaryDump } from './binary-dump.ts'
 import { codeOf, isRefusal, quoted, SqlClient } from './client.ts'
 import { inBatches } from './insert-batches.ts'
 import { databaseNamedBy, otherDatabases } from './other-databases.ts'
-import { type ScriptStatement, splitScript } from './script.ts'
+import { type ClientState, type ScriptStatement, splitScript } from './script.ts'
 import { serviceDatabases } from './service-database.ts'
 
 /** A statement of a schema file. */
@@ -18,6 +20,7 @@ export interface SchemaStatement extends ScriptStatement {
   readonly isBinary: boolean
 }
 
+const sourceDepthMax = 16
 /** What a dump sets for the replication of its own server. */
 const replication = /^\s*set\s+@@(global\.gtid_purged|session\.sql_log_bin)/i
 const aboutDatabase = /^\s*(use\b|(create(\s+or\s+replace)?|drop|alter)\s+(database|schema)\b)/i
@@ -40,18 +43,42 @@ function withoutDefiner(sql: string): string {
   return sql.slice(0, before.length) + sql.slice(whole.length)
 }
 
-export async function readSchema(paths: readonly string[]): Promise<readonly SchemaStatement[]> {
-  const files = await Promise.all(paths.map(readStatements))
-  return files.flat().filter(({ sql }) => !replication.test(mask(sql)))
+/** `source` looks for a file beside the one that names it, and then in `directory`. */
+export async function readSchema(
+  paths: readonly string[],
+  directory = '.',
+): Promise<readonly SchemaStatement[]> {
+  const statements: SchemaStatement[] = []
+  async function read(path: string, client: ClientState, depth: number): Promise<void> {
+    const { script, isDump } = await readScript(path)
+    for (const entry of splitScript(script, client)) {
+      if ('sql' in entry) {
+        statements.push({ ...entry, path, isBinary: isDump && entry.sql.includes(" x'") })
+        continue
+      }
+      const { command, argument, line } = entry
+      const mistake = (text: string): RaceError =>
+        new RaceError('bad-file', `${path}, line ${line}: ${text}`)
+      if (command !== 'source')
+        throw mistake(`The client's command ${command} is not supported. Remove it, or write SQL.`)
+      if (depth === sourceDepthMax) throw mistake(`source nests more than ${depth} files deep.`)
+      const places = [...new Set([dirname(path), directory].map((one) => resolve(one, argument)))]
+      const found = places.find(existsSync)
+      if (found === undefined) throw mistake(`source finds no file at ${places.join(' or ')}.`)
+      await read(found, client, depth + 1)
+    }
+  }
+  for (const path of paths) await read(path, { delimiter: ';' }, 0)
+  return statements.filter(({ sql }) => !replication.test(mask(sql)))
 }
 
-async function readStatements(path: string): Promise<readonly SchemaStatement[]> {
+async function readScript(path: string): Promise<{ script: string; isDump: boolean }> {
   try {
-    return splitScript(await readText(path)).map((one) => ({ ...one, path, isBinary: false }))
+    return { script: await readText(path), isDump: false }
   } catch (error) {
-    const dump = await readBinaryDump(path)
-    if (dump === undefined) throw error
-    return splitScript(dump).map((one) => ({ ...one, path, isBinary: one.sql.includes(" x'") }))
+    const script = await readBinaryDump(path)
+    if (script === undefined) throw error
+    return { script, isDump: true }
   }
 }
 
@@ -189,6 +216,8 @@ async function runPortably(client: SqlClient, sql: string): Promise<void> {
 function hintOf(error: unknown, sql: string): string {
   if (codeOf(error) === 'ER_PARSE_ERROR' && /\bbegin\b/i.test(sql) && !/\bend\b/i.test(sql))
     return '. A body with semicolons needs a DELIMITER line before it.'
+  if (codeOf(error) === 'ER_PARSE_ERROR' && /--[^\s\d]/.test(mask(sql)))
+    return '. Within a statement, a comment needs a space after --.'
   if (/ACCESS_DENIED/.test(codeOf(error) ?? ''))
     return ". On a given server, the schema can reach only the search's own database."
   return ''
