@@ -93,6 +93,7 @@ export class ServiceReplica implements Replica, GuardedReplica {
     const { settings, cleanup, signal } = this.#context
     await this.kill()
     signal.throwIfAborted()
+    this.allowRoutingChanges()
     const { command, env } = this.launch
     const program = new Program(command, { cwd: settings.directory, env }, cleanup)
     this.#links.evidence = new Evidence()
@@ -108,6 +109,11 @@ export class ServiceReplica implements Replica, GuardedReplica {
     }
   }
 
+  /** Until the search sends its next request, it may declare, bind and delete in RabbitMQ. */
+  allowRoutingChanges(): void {
+    this.#context.servers.rabbitmq?.routing.allowChanges(this.#wiring.index)
+  }
+
   async kill(): Promise<void> {
     const killed = this.#program?.kill()
     // First, so that no held statement goes on while the process dies, and again for what it opened meanwhile.
@@ -120,6 +126,7 @@ export class ServiceReplica implements Replica, GuardedReplica {
   }
 
   async send(request: RequestSettings, signal: AbortSignal): Promise<RaceResponse> {
+    this.#context.servers.rabbitmq?.routing.forbidChanges()
     const session = this.#context.sessions.get(request) ?? new Session()
     const { status, body, headers } = await this.exchange(request, session, signal)
     const isRedirect = status >= 300 && status < 400

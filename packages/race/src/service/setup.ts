@@ -22,6 +22,7 @@ export async function setUp(
   const { settings, sessions } = context
   const [first] = replicas
   if (first === undefined) return
+  for (const replica of replicas) replica.allowRoutingChanges()
   const shared = await sessionAfter(settings.setup, new Session(), first, context)
   const targets = [
     ...settings.requests.map((request, index) => ({

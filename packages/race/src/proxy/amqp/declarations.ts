@@ -100,6 +100,15 @@ export function namesIn(method: Method): readonly UsedName[] {
   return [...names.map((one) => ({ ...one, creates })), ...targetOf(alternate, undefined)]
 }
 
+/** What tells two bindings between the same ends apart. `method` binds or unbinds. */
+export function bindingOf({ name, args }: Method): { key: string; table: readonly string[] } {
+  const reader = new FieldReader(args).skip(2)
+  const [, , key] = [reader.shortString(), reader.shortString(), reader.shortString()]
+  // Only this method has no bit for no-wait.
+  const fields = fieldsIn(reader.skip(name === 'queue.unbind' ? 0 : 1).longString(), 'table')
+  return { key, table: fields.map((one) => `${one.name}=${one.value.toString('hex')}`).sort() }
+}
+
 /** Where a published message may go. A dead letter keeps its routing keys, unless its queue replaces them. */
 export function targetsOf(
   { args, content }: Method,

@@ -147,7 +147,7 @@ export const en: Words = {
     'unreadable-traffic': (detail) =>
       `A proxy cut a connection that it could not read: ${detail}. Turn off TLS and compression in the driver.`,
     'unordered-messages': (detail) =>
-      `The search cannot order how the service uses RabbitMQ: ${detail}. Turn that off for the search, if you can. The manual's guide on queues lists what is supported.`,
+      `The search cannot order how the service uses RabbitMQ: ${detail}. Turn that off for the search, if you can. Declare and bind at the service's start, or by a request in "setup". The manual's guide on queues lists what is supported.`,
     'delayed-message': (detail) =>
       `A message waits in ${detail} for the end of its TTL, so what follows then was not tested. Add "expire" to "faults", or name the queue in "ignore".`,
     'prefetched-message': (detail) =>

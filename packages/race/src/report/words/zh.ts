@@ -130,7 +130,7 @@ export const zh: Words = {
     'unreadable-traffic': (detail) =>
       `代理无法解析某个连接的数据，已将其断开：${detail}。请在驱动中关闭 TLS 和压缩。`,
     'unordered-messages': (detail) =>
-      `搜索无法控制服务对 RabbitMQ 的这种用法：${detail}。如有可能，请在搜索时关闭它。手册中的消息队列指南列出了支持的用法。`,
+      `搜索无法控制服务对 RabbitMQ 的这种用法：${detail}。如有可能，请在搜索时关闭它。声明和绑定应在服务启动时完成，或由 "setup" 中的请求完成。手册中的消息队列指南列出了支持的用法。`,
     'delayed-message': (detail) =>
       `${detail} 中有一条消息在等待过期，过期之后的处理没有得到测试。请在 "faults" 中添加 "expire"，或把该队列列入 "ignore"。`,
     'prefetched-message': (detail) =>

@@ -24,6 +24,7 @@ import type { Snapshot } from '../stores.ts'
 import { AmqpClient, brokerAddressOf, ChannelError, emptyTable, reserved } from './client.ts'
 import { Expiries } from './expiries.ts'
 import { type Listener, Listeners } from './listeners.ts'
+import { Routing } from './routing.ts'
 import { startRabbitmq } from './throwaway.ts'
 import { Topology } from './topology.ts'
 
@@ -73,6 +74,7 @@ export interface Subscription {
 export class Broker {
   readonly address: Address
   readonly topology: Topology
+  readonly routing: Routing = new Routing()
   /** What the service has used although the search cannot order it. */
   readonly unordered: Set<string> = new Set()
   readonly #client: AmqpClient
@@ -184,9 +186,22 @@ export class Broker {
     return [this.#waitingIn(queue).length, this.#subscribersOf(queue).length]
   }
 
-  subscribe(subscription: Subscription): void {
+  /** Returns false if the broker would refuse it, because it or another is exclusive. A quorum queue ignores that. */
+  subscribe(subscription: Subscription): boolean {
+    const { queue, replica, isExclusive } = subscription
+    const others = this.#subscribersOf(queue)
+    const conflicts = isExclusive
+      ? others.length > 0 || this.#hasSingleActive(queue)
+      : others.some((one) => one.isExclusive)
+    if (conflicts && !this.topology.isQuorum(queue)) {
+      // Its replica stands by, and so has not stopped listening.
+      if (others.every((one) => one.replica !== replica))
+        this.#listeners.forget((one) => one.queue === queue && one.replica === replica)
+      return false
+    }
     this.#subscriptions.add(subscription)
-    this.#listeners.replace((queue) => !this.topology.queues.has(queue), subscription)
+    this.#listeners.replace((name) => !this.topology.queues.has(name), subscription)
+    return true
   }
 
   unsubscribe(subscription: Subscription): void {
@@ -195,6 +210,8 @@ export class Broker {
     if (!this.topology.queues.get(queue)?.isAutoDelete || this.#subscribersOf(queue).length > 0)
       return
     this.topology.queues.delete(queue)
+    // Its consumer may come back with a queue of another name.
+    this.routing.allowChanges(subscription.replica)
     for (const message of this.#waitingIn(queue)) this.settle(message, 'ack')
     this.#client.write(methodFrame(this.#channel, 'queue.delete', reserved, queue, 4))
   }
@@ -417,14 +434,15 @@ export class Broker {
     const priorities = new Set(
       this.#waitingIn(queue).map(({ content }) => timingOf(content.properties).priority),
     )
-    const hasPriorities = argument?.('x-max-priority') !== undefined || this.#isQuorum(queue)
+    const hasPriorities =
+      argument?.('x-max-priority') !== undefined || this.topology.isQuorum(queue)
     if (hasPriorities && priorities.size > 1) this.unsupported(`basic.publish ${queue} priority`)
     if (round > rounds.max && Number(argument?.('x-delivery-limit')) >= rounds.max)
       this.unsupported(`queue.declare ${queue} x-delivery-limit`)
   }
 
-  #isQuorum(queue: string): boolean {
-    return this.topology.queues.get(queue)?.argument('x-queue-type') === 'quorum'
+  #hasSingleActive(queue: string): boolean {
+    return this.topology.queues.get(queue)?.argument('x-single-active-consumer') === '1'
   }
 
   #isListened(queue: string): boolean {
@@ -435,13 +453,9 @@ export class Broker {
     return this.#waiting.filter((one) => one.queue === queue)
   }
 
-  /** The subscribers that can get messages. A quorum queue ignores that one is exclusive. */
+  /** The subscribers that can get messages. */
   #activeOf(queue: string): readonly Subscription[] {
-    const all = this.#subscribersOf(queue)
-    const isSingle =
-      (all.some(({ isExclusive }) => isExclusive) && !this.#isQuorum(queue)) ||
-      this.topology.queues.get(queue)?.argument('x-single-active-consumer') === '1'
-    return isSingle ? all.slice(0, 1) : all
+    return this.#subscribersOf(queue).slice(0, this.#hasSingleActive(queue) ? 1 : undefined)
   }
 
   #subscribersOf(queue: string): readonly Subscription[] {

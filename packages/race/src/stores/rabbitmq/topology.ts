@@ -46,6 +46,10 @@ export class Topology {
     return this.queues.get(queue)?.argument('x-dead-letter-exchange') !== undefined
   }
 
+  isQuorum(queue: string): boolean {
+    return this.queues.get(queue)?.argument('x-queue-type') === 'quorum'
+  }
+
   noteDeaths({ properties }: Content): void {
     for (const { queue = '' } of this.isShared ? deathsOf(properties) : [])
       if (this.queues.has(queue) && !this.deadLetters(queue)) this.withPolicy.add(queue)

@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { AmqpRelay } from '../../../src/proxy/amqp/relay/amqp-relay.ts'
 import { listen } from '../../../src/proxy/proxy.ts'
 import { ReapedCleanup } from '../../../src/service/reaped-cleanup.ts'
+import { urlOf } from '../../../src/stores/address.ts'
 import { Broker } from '../../../src/stores/rabbitmq/broker.ts'
 import { hasRabbitmq } from '../queue.ts'
 
@@ -36,6 +37,7 @@ describe.skipIf(!hasRabbitmq())('RabbitMQ behind its proxy', () => {
   /** A new queue, with a channel that publishes to it. */
   async function declare(args = {}) {
     broker.unordered.clear()
+    broker.routing.allowChanges(0)
     const connection = await open()
     const publisher = (await connection.createConfirmChannel()).on('error', ignore)
     const { queue } = await publisher.assertQueue(`q${++queues}`, { arguments: args })
@@ -165,6 +167,40 @@ describe.skipIf(!hasRabbitmq())('RabbitMQ behind its proxy', () => {
     await channel.consume(queue, ignore)
     await send('a')
     expect((await offer()).prefetchedBy).toBe(replica)
+  })
+
+  test.each([
+    [{}, [true, true]],
+    [{}, [true, false]],
+    [{}, [false, true]],
+    [{ 'x-single-active-consumer': true }, [true]],
+  ])('with %j, consumers that are exclusive %j end as on the broker itself', async (args, row) => {
+    const direct = await connect(urlOf('amqp', broker.address))
+    onTestFinished(() => direct.close())
+    const { queue } = await declare(args)
+    const errors = []
+    for (const connection of [direct, await open()]) {
+      const channels = await Promise.all(row.map(() => connection.createChannel()))
+      for (const [index, exclusive] of row.entries())
+        await channels[index]
+          .on('error', ignore)
+          .consume(queue, ignore, { exclusive })
+          .catch(({ message }) => errors.push(message))
+      for (const channel of channels.slice(0, -1)) await channel.close()
+      await (await connection.createChannel()).checkQueue(queue)
+    }
+    expect(errors).toEqual([expect.stringContaining('403'), errors[0]])
+  })
+
+  test('a global prefetch on a quorum queue, and a late binding, are named', async () => {
+    const { queue } = await declare(quorum)
+    const channel = await (await open()).createChannel()
+    await channel.prefetch(5, true)
+    await channel.consume(queue, ignore)
+    broker.routing.forbidChanges()
+    await channel.assertQueue(queue, { arguments: quorum })
+    await channel.bindQueue(queue, 'amq.direct', 'a')
+    expect(named()).toMatch(/^basic.consume .* global,queue.bind q\d+ amq.direct a$/)
   })
 
   test('a quorum queue serves two consumers that ask to be exclusive', async () => {

@@ -34,7 +34,8 @@ export class ChannelConsumer {
   #unacknowledged: Unacknowledged | undefined
   #consumerCount = 0
   #lastTag = 0
-  #prefetches = true
+  /** The prefetch of each new consumer, and that of the whole channel. Zero is no limit. */
+  #prefetch = { own: 0, global: 0 }
 
   constructor(id: number, context: ConsumerContext) {
     this.#id = id
@@ -45,12 +46,22 @@ export class ChannelConsumer {
     return this.#unacknowledged !== undefined
   }
 
+  get #prefetches(): boolean {
+    return this.#prefetch.own !== 1 && this.#prefetch.global !== 1
+  }
+
   onQos(args: Buffer): void {
-    this.#prefetches = new FieldReader(args).skip(4).number(2) !== 1
+    const reader = new FieldReader(args)
+    const [size, count, isGlobal] = [reader.number(4), reader.number(2), reader.number(1) === 1]
+    // The broker would close the connection.
+    if (size > 0) this.#context.broker.unsupported('basic.qos prefetch-size')
+    // A limit for each consumer also lifts that of the channel.
+    this.#prefetch = isGlobal ? { ...this.#prefetch, global: count } : { own: count, global: 0 }
     this.#context.toClient(methodFrame(this.#id, 'basic.qos-ok'))
   }
 
-  onConsume(queue: string, args: Buffer): void {
+  /** Returns false if an exclusive consumer rules it out. */
+  onConsume(queue: string, args: Buffer): boolean {
     const { broker, replica, toClient, isConcurrent } = this.#context
     const reader = new FieldReader(args).skip(2)
     reader.shortString()
@@ -59,6 +70,9 @@ export class ChannelConsumer {
     if (this.#subscriptions.has(tag)) throw new Error(`the consumer tag ${tag} is used twice`)
     for (const { name } of fieldsIn(reader.longString(), 'table'))
       if (name.startsWith('x-')) broker.unsupported(`basic.consume ${queue} ${name}`)
+    // The broker would close the connection.
+    if (this.#prefetch.global > 0 && broker.topology.isQuorum(queue))
+      broker.unsupported(`basic.consume ${queue} quorum, basic.qos global`)
     const subscription: Subscription = {
       queue,
       replica,
@@ -71,9 +85,10 @@ export class ChannelConsumer {
         (subscription.prefetches || this.#unacknowledged?.message.queue !== queue),
       deliver: (message, isCopy) => this.#deliver(tag, message, isCopy),
     }
+    if (!broker.subscribe(subscription)) return false
     this.#subscriptions.set(tag, subscription)
     if ((bits & 8) === 0) toClient(methodFrame(this.#id, 'basic.consume-ok', tag))
-    broker.subscribe(subscription)
+    return true
   }
 
   /** Returns whether the consumer is one of these. */

@@ -1,4 +1,5 @@
 import type { Reply } from '../../../statement.ts'
+import { emptyTable, reserved } from '../../../stores/rabbitmq/client.ts'
 import { oneLine } from '../../text.ts'
 import { ChannelConsumer, type ConsumerContext } from './channel-consumer.ts'
 import { declarationOf, namesIn, targetsOf, ttlMsMin } from '../declarations.ts'
@@ -99,7 +100,7 @@ export class Channel {
   }
 
   async #pass(method: Method): Promise<void> {
-    const { broker, toServer } = this.#context
+    const { broker, replica, toServer } = this.#context
     const { name, args, bytes } = method
     if (name === 'basic.qos') return this.#consumer.onQos(args)
     if (name === 'basic.cancel' && this.#consumer.onCancel(args)) return
@@ -107,9 +108,11 @@ export class Channel {
     await broker.topology.check(names)
     if (this.steps.isClosed) return
     const queue = names.find(({ kind }) => kind === 'queue')?.name || this.#lastQueue
+    const change = broker.routing.follow(method, replica, this.#lastQueue)
+    if (change !== undefined) broker.unsupported(change)
     if (name === 'queue.declare') return this.#declare(method)
     if (name === 'basic.consume' && broker.topology.queues.has(queue))
-      return this.#consumer.onConsume(queue, args)
+      return this.#consumer.onConsume(queue, args) ? undefined : this.#refuseConsumer(queue)
     if (name === 'basic.consume' && queue.startsWith('amq.rabbitmq.'))
       broker.unsupported(`${name} ${queue}`)
     if (unsupported.test(name)) broker.unsupported(name)
@@ -119,6 +122,22 @@ export class Channel {
     if (name === 'confirm.select') this.#confirms = true
     toServer(bytes)
     if (name === 'channel.close') this.close()
+  }
+
+  /** The broker must close its side of the channel too. It does so when it is asked for a queue that cannot exist. */
+  async #refuseConsumer(queue: string): Promise<void> {
+    const { broker, toClient, toServer } = this.#context
+    const closed = this.#expect('channel.close')
+    toServer(methodFrame(this.#id, 'basic.consume', reserved, 'amq.missing', '', 0, emptyTable))
+    const close = await closed
+    if (close === undefined) return
+    const reason = `ACCESS_REFUSED - queue '${queue}' in vhost '${broker.address.database}' in exclusive use`
+    const text = Buffer.byteLength(reason) > 255 ? 'ACCESS_REFUSED - in exclusive use' : reason
+    // The last four bytes name the method that failed.
+    toClient(
+      methodFrame(this.#id, 'channel.close', numberBytes(403, 2), text, close.args.subarray(-4)),
+    )
+    this.close({ type: 'error', text: oneLine(`403 ${text}`) })
   }
 
   async #declare(method: Method): Promise<void> {
