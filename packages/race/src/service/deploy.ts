@@ -8,7 +8,7 @@ import type { Deployment } from './deployment.ts'
 import { Observations } from './observations.ts'
 import { ReapedCleanup } from './reaped-cleanup.ts'
 import { type ReplicaContext, ServiceReplica } from './service-replica.ts'
-import { setUp } from './setup.ts'
+import { setUp, trySetup } from './setup.ts'
 
 const serverStartMsMax = 120_000
 
@@ -65,13 +65,17 @@ export async function deploy(
       if (!isDirect) guard.watch(replica, serverPorts)
       replicas.push(replica)
     }
+    const stores = storesOf(servers, () => failure.signal.throwIfAborted())
     // One after the other, because each may run the same migrations.
     while (replicas.length < settings.replicas) {
       await addReplica()
       await replicas.at(-1)?.start()
+      const [first, second] = replicas
+      if (first && !second && settings.replicas > 1 && !isDirect)
+        await trySetup(first, stores, context)
     }
     return {
-      stores: storesOf(servers, () => failure.signal.throwIfAborted()),
+      stores,
       queues,
       replicas,
       addReplica,

@@ -33,6 +33,8 @@ const notSent: HttpResponse = { status: 0, headers: {}, body: '' }
 export class ServiceReplica implements Replica, GuardedReplica {
   readonly launch: Launch
   readonly ports: readonly number[]
+  /** By their setup requests, the sessions that this process gave before the others started. */
+  readonly earlySessions: Map<readonly RequestSettings[], Session> = new Map()
   readonly #context: ReplicaContext
   readonly #links: Links
   readonly #wiring: Wiring
@@ -123,6 +125,7 @@ export class ServiceReplica implements Replica, GuardedReplica {
     this.#context.queues.redis?.onExit(this.#wiring.index)
     this.#http.closeConnections()
     this.#links.reached.clear()
+    this.earlySessions.clear()
   }
 
   async send(request: RequestSettings, signal: AbortSignal): Promise<RaceResponse> {

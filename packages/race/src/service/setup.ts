@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { RequestSettings } from '../file/settings.ts'
 import { oneLine } from '../proxy/text.ts'
 import { lineOf } from '../file/request-line.ts'
+import type { Stores } from '../stores/stores.ts'
 import type { ReplicaContext, ServiceReplica } from './service-replica.ts'
 import { Session } from './session.ts'
 
@@ -12,6 +13,47 @@ const schemaMismatch = /^(1048|1054|1064|1136|1146|1364|1366|1406|1452) /
 
 interface SetupContext extends ReplicaContext {
   readonly afterEach: (() => Promise<void>) | undefined
+}
+
+/**
+ * Sends the first replica its setup requests, so that a wrong one shows before the others start. The process must not
+ * get them twice. So if they wrote nothing, `setUp` takes their responses. Otherwise they are undone, and it restarts.
+ */
+export async function trySetup(
+  first: ServiceReplica,
+  stores: Stores,
+  context: ReplicaContext,
+): Promise<void> {
+  const { settings, servers, queues, signal } = context
+  const lists = [settings.setup, settings.requests[0]?.setup ?? []]
+  if (lists.flat().length === 0) return
+  const afterEach = async (): Promise<void> => {
+    await sleep(outputMs)
+    await queues.drain(
+      () => true,
+      () => first.isComputing() === true,
+      settings,
+      signal,
+    )
+    queues.deliverFreely(() => true)
+  }
+  await afterEach()
+  const before = await stores.snapshot()
+  const restoreCounters = await servers.mysql.counters.save()
+  let session = new Session()
+  for (const list of lists) {
+    session = await sessionAfter(list, session, first, { ...context, afterEach })
+    first.earlySessions.set(list, session)
+  }
+  const hasMessages = Boolean((await servers.rabbitmq?.contents(() => false))?.size)
+  if ((await stores.footprint.takeWrites()) || hasMessages) {
+    await first.kill()
+    await before.restore(() => false)
+    await restoreCounters()
+    await first.start()
+  }
+  // What the other replicas write as they start is initial data too.
+  servers.mysql.forgetSnapshots()
 }
 
 /** Sends all setup requests, and gives each of the file's requests its session. */
@@ -45,6 +87,9 @@ async function sessionAfter(
   replica: ServiceReplica,
   { settings, signal, observations, afterEach }: SetupContext,
 ): Promise<Session> {
+  const early = replica.earlySessions.get(requests)
+  replica.earlySessions.delete(requests)
+  if (early !== undefined) return early
   const session = new Session(parent)
   for (const request of requests) {
     const timeout = AbortSignal.timeout(settings.requestTimeoutMs)

@@ -85,10 +85,20 @@ export class Footprint {
     this.#isSchemaStale = false
   }
 
+  /** Whether anything may have been written since the last snapshot or reset. It then counts as no run's. */
+  async takeWrites(): Promise<boolean> {
+    await this.refresh()
+    return Object.values(this.#recent).flatMap((names) => [...names.drain()]).length > 0
+  }
+
+  /** Makes the next snapshot the first. */
+  forgetSnapshots(): void {
+    this.#hasSnapshot = false
+  }
+
   /** Called before the data is saved. What was written since the last reset is a part of the initial data. */
   async onSnapshot(): Promise<void> {
-    await this.refresh()
-    for (const names of Object.values(this.#recent)) names.drain()
+    await this.takeWrites()
     if (!this.#hasSnapshot)
       for (const names of [this.#changed, this.#inserted, this.#locked]) names.drain()
     this.#hasSnapshot = true

@@ -196,6 +196,31 @@ describe.skipIf(!hasServer('mariadb') || !hasServer('redis'))(
       expect(env.SPRING_DATASOURCE_URL).toContain('allowMultiQueries=true')
     })
 
+    test('reports a failed setup before the second replica starts', async () => {
+      // The second one would not listen.
+      const file = {
+        replicas: 2,
+        start: `${probeCommand} only-first`,
+        env: { REPLICA: '{{replica}}' },
+      }
+      await expect(start({ ...file, setup: ['POST /missing'] })).rejects.toMatchObject(
+        failure('setup-failed', 'POST /missing got 500'),
+      )
+    })
+
+    test.each([
+      ['select 1', []],
+      ['insert into tried values ()', [{ id: 1 }]],
+    ])('a process gets the setup %s once, and so does the data', async (body, rows) => {
+      const probe = await start({
+        replicas: 2,
+        start: `${probeCommand} migrates`,
+        setup: [{ request: 'POST /sql', body }, 'POST /count'],
+      })
+      await probe.setUp()
+      expect([await probe.post('count'), await probe.sql('select * from tried')]).toEqual([2, rows])
+    })
+
     test('makes a lazy pool connect with "ready", and reports a failed setup', async () => {
       const probe = await start({
         start: `${probeCommand} lazy`,

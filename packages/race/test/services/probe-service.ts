@@ -11,6 +11,7 @@ const [habit] = process.argv.slice(2)
 const ignore = () => undefined
 let mysql
 let redis
+let count = 0
 
 async function query(sql) {
   mysql ??= (await createConnection({ uri: DATABASE_URL, multipleStatements: true })).on(
@@ -22,6 +23,7 @@ async function query(sql) {
 
 const routes = {
   sql: query,
+  count: () => ++count,
   ready: () => query('select 1'),
   redis: (body) => (redis ??= new Redis(REDIS_URL).on('error', ignore)).call(...JSON.parse(body)),
   env: () => ({ ...process.env, args: process.argv.slice(2) }),
@@ -45,4 +47,6 @@ async function serve(request, response) {
 }
 
 if (habit !== 'lazy') await query('select 1')
+if (habit === 'only-first' && process.env.REPLICA !== '0') process.exit(1)
+if (habit === 'migrates') await query('create table if not exists tried (id serial)')
 createServer((request, response) => void serve(request, response)).listen(PORT, '127.0.0.1')

@@ -32,6 +32,17 @@ export class Counters {
     return (this.#drawn?.length ?? 0) > 0
   }
 
+  /** Resolves with what puts the counters back, once the rows that drew from them are gone. */
+  async save(): Promise<() => Promise<void>> {
+    const before = await this.#read(() => false)
+    return async () => {
+      for (const now of (await this.#read(() => false)).values()) {
+        const earlier = before.get(now.id) ?? now
+        if (earlier.next !== now.next) await this.#set(earlier)
+      }
+    }
+  }
+
   async withSameIds(keep: (name: string) => boolean, setUp: () => Promise<void>): Promise<void> {
     if (this.#drawn?.length === 0) return setUp()
     const before = await this.#read(keep)

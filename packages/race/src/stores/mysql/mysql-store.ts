@@ -122,6 +122,10 @@ export class MysqlStore {
     }
   }
 
+  forgetSnapshots(): void {
+    this.#copies.forgetSnapshots()
+  }
+
   async contents(skip: (name: string) => boolean): Promise<Omit<Contents, 'keys'>> {
     await this.footprint.refresh()
     const tables = await this.#catalog.tables()

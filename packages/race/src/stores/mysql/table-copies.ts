@@ -59,6 +59,12 @@ export class TableCopies {
     )
   }
 
+  /** Makes the next snapshot the first. It still shares the copies of the tables that have not changed. */
+  forgetSnapshots(): void {
+    this.#first = undefined
+    this.#footprint.forgetSnapshots()
+  }
+
   async save(): Promise<SavedTables> {
     const tables = await this.#catalog.tables(true)
     const changes = await this.#changes(
