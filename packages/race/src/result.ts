@@ -84,6 +84,15 @@ export interface RaceFinding {
   readonly differences: readonly RaceDifference[]
   readonly replays: number
   readonly replaysFailed: number
+  /**
+   * Why steps lack their `source`.
+   * - `no-jvm`: no process of the service is a JVM on Linux that accepts `jcmd`.
+   * - `not-sought`: the schedule is stuck, a queue failed, there is a breakpoint, or no statement conflicts.
+   * - `no-dump`: `jcmd` is missing, failed or took too long.
+   * - `not-reached`: the replays for the thread dumps did not come to the step.
+   * - `no-thread`: no single thread of the service's own code waited for the statement.
+   */
+  readonly sourceGap?: 'no-jvm' | 'not-sought' | 'no-dump' | 'not-reached' | 'no-thread'
 }
 
 /** A reason why finding nothing would decide nothing. `detail` is data, in no language. */

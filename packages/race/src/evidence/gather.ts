@@ -26,13 +26,17 @@ export async function withEvidence(
   }
   // Another replay would hang again, or stop in the user's debugger.
   if (finding.type === 'stuck' || finding.queue !== undefined || breakpoint !== undefined)
-    return { ...result, finding }
-  const sources = await sourcesOf(finding, notableIn(finding).slice(0, sourcesMax), harness)
+    return { ...result, finding: { ...finding, sourceGap: 'not-sought' } }
+  const { sources, sourceGap } = await sourcesOf(
+    finding,
+    notableIn(finding).slice(0, sourcesMax),
+    harness,
+  )
   const steps = finding.steps.map((step, index) => {
     const source = sources.get(index + 1)
     return source === undefined ? step : { ...step, source }
   })
-  return { ...result, finding: { ...finding, steps } }
+  return { ...result, finding: { ...finding, steps, ...(sourceGap && { sourceGap }) } }
 }
 
 /** Gives the statements the server's default isolation level, and the contended reads their serial replies. */

@@ -31,6 +31,7 @@ export function afterwards(
         one.actor === undefined ? one : { ...one, name: `${one.name} (${actorName(one.actor)})` },
       ),
     ),
+    type === 'invariant' && words.invariantFails(spaced(result.invariant ?? '')),
     ...failureLines(result, finding, words),
     isCompared &&
       !result.hasRefusal &&
@@ -59,4 +60,9 @@ function failureLines(
     response !== undefined && words.response(requests[actor] ?? '', textOf(response)),
     type === 'failed-request' && tolerance !== undefined && words.advice(JSON.stringify(tolerance)),
   ]
+}
+
+/** The line breaks of an invariant are only layout, so they need no escapes. */
+export function spaced(text: string): string {
+  return text.trim().replaceAll(/\s+/g, ' ')
 }

@@ -1,7 +1,7 @@
 import { html, type Markup, warnOfMisspelling } from '@lockstep/process/internal'
 import { oneLine } from '../proxy/text.ts'
 import type { RaceResult } from '../result.ts'
-import { type Line, type RaceReportOptions, type Report, reportOf } from './report.ts'
+import { type Line, type RaceReportOptions, type Report, reportOf, type Section } from './report.ts'
 import type { Fold, Row, StepRow } from './rows.ts'
 import { actorColours, style } from './style.ts'
 import { actorName } from '../actor-name.ts'
@@ -13,7 +13,7 @@ export const pageStart = '<!doctype html>\n<!-- Written by lockstep race. -->\n'
 export function raceReportPage(result: RaceResult, options: RaceReportOptions = {}): string {
   warnOfMisspelling(options, ['language', 'width', 'subject', 'replayCommand', 'lessonUrl'])
   const report = reportOf(result, options)
-  const { words, title, lead, origin, rows, sections } = report
+  const { words, title, lead, summary, origin, rows, sections } = report
   const subject = oneLine(options.subject ?? '')
   const page = html`<html lang="${words.tag}">
 <meta charset="utf-8">
@@ -25,21 +25,24 @@ export function raceReportPage(result: RaceResult, options: RaceReportOptions = 
 <main>
 <h1 class="${result.verdict}">${title}</h1>
 ${lead && html`<p class="lead">${lead}</p>`}
-${origin && html`<p class="quiet">${origin}</p>`}
+<div class="sections summary">${summary.map(section)}</div>
+${origin && html`<h2 class="steps">${words.headings.steps}</h2><p class="quiet">${origin}</p>`}
 ${rows.length > 0 ? schedule(report) : ''}
-<div class="sections">
-${sections.map(
-  ({ heading, lines }) => html`<section><h2>${heading}</h2><ul>${lines.map(item)}</ul></section>\n`,
-)}</div>
+<div class="sections">${sections.map(section)}</div>
 </main>
 </html>
 `
   return pageStart + page.html
 }
 
-function item({ text, url, command }: Line): Markup {
+function section({ heading, lines }: Section): Markup {
+  return html`<section><h2>${heading}</h2><ul>${lines.map(item)}</ul></section>\n`
+}
+
+function item({ text, url, command, notes = [] }: Line): Markup {
   if (url !== undefined) return html`<li><a href="${url}">${text}</a></li>`
-  return html`<li>${text}${command === undefined ? '' : html` <code>${command}</code>`}</li>`
+  const below = notes.map((note) => html`<p class="note">${note}</p>`)
+  return html`<li>${text}${below}${command === undefined ? '' : html` <code>${command}</code>`}</li>`
 }
 
 function schedule({ columns, rows, words: { legend } }: Report): Markup {

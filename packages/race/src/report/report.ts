@@ -1,7 +1,7 @@
 import { raceFaults } from '../file/settings.ts'
 import { oneLine } from '../proxy/text.ts'
 import type { RaceFinding, RaceResult } from '../result.ts'
-import { afterwards } from './afterwards.ts'
+import { afterwards, spaced } from './afterwards.ts'
 import { notesOn } from './doubt-notes.ts'
 import { explain } from './explanation.ts'
 import { type Row, rowsOf } from './rows.ts'
@@ -29,9 +29,11 @@ export interface Line {
   readonly url?: string
   /** A command to copy, which is never wrapped. */
   readonly command?: string
+  /** The lines that belong below it, such as the service's output. */
+  readonly notes?: readonly string[]
 }
 
-interface Section {
+export interface Section {
   readonly heading: string
   readonly lines: readonly Line[]
 }
@@ -40,8 +42,10 @@ interface Section {
 export interface Report {
   readonly words: Words
   readonly title: string
-  /** What happened. It is empty where the steps bear out no explanation. */
+  /** What the verdict means, and what limits it. */
   readonly lead: string
+  /** The damage and its cause, which come before the steps. */
+  readonly summary: readonly Section[]
   readonly origin: string
   readonly columns: readonly { readonly name: string; readonly label: string }[]
   readonly rows: readonly Row[]
@@ -50,6 +54,8 @@ export interface Report {
 
 /** A sentence can hold several bounded values, and must not lose its advice at the end. */
 const sentenceLengthMax = 20_000
+/** The steps have the whole statement. */
+const decisiveLengthMax = 120
 
 const clean = (text: string): string => oneLine(text, sentenceLengthMax)
 const linesOf = (texts: readonly (string | false)[]): Line[] =>
@@ -64,18 +70,23 @@ export function reportOf(result: RaceResult, options: RaceReportOptions): Report
     ...(finding?.steps ?? []).map((one) => one.actor + 1),
   )
   const { headings } = words
-  const sections = [
+  const rows = finding ? rowsOf(finding, actorCount, explanation?.marked ?? [], words.steps) : []
+  const summary = [
     {
       heading: headings.afterwards,
+      lines: linesOf(finding ? afterwards(result, finding, words) : []),
+    },
+    {
+      heading: headings.cause,
       lines: [
-        ...linesOf([
-          finding?.type === 'invariant' && words.invariantFails(spaced(result.invariant ?? '')),
-        ]),
-        ...linesOf(finding ? afterwards(result, finding, words) : []),
+        ...causeLines(explanation?.sentences ?? [], rows, words),
+        ...linesOf([finding?.sourceGap !== undefined && words.sourceGaps[finding.sourceGap]]),
         ...lessonLines(explanation?.lesson, options, words),
       ],
     },
-    { heading: headings.doubts, lines: linesOf(doubts(result, words)) },
+    { heading: headings.doubts, lines: doubts(result, words) },
+  ]
+  const sections = [
     {
       heading: headings.searched,
       lines: [
@@ -86,29 +97,46 @@ export function reportOf(result: RaceResult, options: RaceReportOptions): Report
     },
     { heading: headings.unseen, lines: linesOf(unseen(result, words)) },
   ]
-  const lead = [
-    ...leads(result, words),
-    ...(explanation?.sentences ?? []),
-    ...limits(result, words),
-  ]
+  const lead = [...leads(result, words), ...limits(result, words)]
   return {
     words,
     title: titleOf(result, words),
     lead: clean(lead.join(words.space)),
+    summary: summary.filter(({ lines }) => lines.length > 0),
     origin: finding ? words.leads.origin(finding, result.isReplay) : '',
     columns: Array.from({ length: actorCount }, (_, actor) => ({
       name: actorName(actor),
       label: oneLine(requests[actor] ?? words.steps.worker),
     })),
-    rows: finding ? rowsOf(finding, actorCount, explanation?.marked ?? [], words.steps) : [],
-    sections: sections.filter(({ lines }) => lines.length > 0),
+    rows,
+    sections,
   }
+}
+
+/** The explanation, and below it each decisive source line once. Without any, the decisive statements stand there. */
+function causeLines(sentences: readonly string[], rows: readonly Row[], words: Words): Line[] {
+  if (sentences.length === 0) return []
+  const marked = rows.flatMap((row) => (row.type === 'statement' && row.isMarked ? [row] : []))
+  const hasSources = marked.some(({ source }) => source.length > 0)
+  const notes = new Map<string, string>()
+  for (const { actor, number, source, text } of marked) {
+    const place = hasSources ? source[0] : oneLine(text, decisiveLengthMax)
+    if (place !== undefined && number !== undefined && !notes.has(place))
+      notes.set(place, words.decisive(actorName(actor), number, place))
+  }
+  return [{ text: clean(sentences.join(words.space)), notes: [...notes.values()] }]
+}
+
+function differsOnlyInResponses(finding: RaceFinding | undefined): boolean {
+  const types = finding?.type === 'not-serial' ? finding.differences.map(({ type }) => type) : []
+  return types.length > 0 && types.every((type) => type === 'response' || type === 'after')
 }
 
 function titleOf({ verdict, isReplay, invariant, finding }: RaceResult, { titles }: Words): string {
   const type = verdict === 'violated' ? finding?.type : undefined
   if (type === 'failed-request' || type === 'stopped-listener' || type === 'endless-requeue')
     return titles[type]
+  if (verdict === 'violated' && differsOnlyInResponses(finding)) return titles['only-responses']
   if (verdict === 'violated') return titles[invariant === undefined ? 'not-serial' : 'invariant']
   return titles[verdict === 'nothing-found' && isReplay ? 'not-repeated' : verdict]
 }
@@ -120,28 +148,32 @@ function leads({ verdict, isReplay, finding, coverage }: RaceResult, words: Word
   return [isReplay ? notRepeated : nothingFound(coverage.schedules)]
 }
 
-/** What stands beside every verdict, since it could change one. */
-function limits({ coverage }: RaceResult, { service }: Words): string[] {
+/** What stands beside a verdict, since it could change it. */
+function limits({ coverage, verdict }: RaceResult, { service }: Words): string[] {
   return [
     ...(coverage.otherPorts ?? []).map(service.otherPort),
     ...(coverage.unconsumedQueues ?? []).map(service.unconsumedQueue),
-    ...(coverage.hasRunningBroker ? [service.runningBroker] : []),
+    ...(coverage.hasRunningBroker && verdict !== 'violated' ? [service.runningBroker] : []),
   ]
 }
 
-function doubts(result: RaceResult, words: Words): string[] {
-  return result.doubts.flatMap((doubt) =>
-    doubt.code === 'left-plan' && result.isReplay
-      ? words.replayLeftPlan
-      : [words.doubts[doubt.code](oneLine(spaced(doubt.detail))), ...notesOn(doubt, words.service)],
-  )
+function doubts(result: RaceResult, words: Words): Line[] {
+  return result.doubts.map((doubt) => ({
+    text: clean(
+      doubt.code === 'left-plan' && result.isReplay
+        ? words.replayLeftPlan
+        : words.doubts[doubt.code](oneLine(spaced(doubt.detail))),
+    ),
+    notes: notesOn(doubt, words.service).map(clean),
+  }))
 }
 
 function searched(result: RaceResult, { coverage: words }: Words): (string | false)[] {
-  const { coverage, invariant, requests, verdict, isReplay } = result
+  const { coverage, invariant, requests, verdict, isReplay, finding } = result
   const counts = [words.bounds(requests.length, coverage), words.counts(coverage)]
   const servers = coverage.servers.length > 0 && words.servers(coverage.servers)
-  const ending = result.finding?.type === 'failed-request' ? words.wentOn : words.stopped
+  const wentOn = finding?.type === 'failed-request' || differsOnlyInResponses(finding)
+  const ending = wentOn ? words.wentOn : words.stopped
   if (verdict === 'violated') return [...counts, !isReplay && ending, servers]
   const faults = raceFaults.filter((fault) => coverage.faults[fault] !== undefined)
   return [
@@ -194,9 +226,4 @@ function replayLines(
 ): Line[] {
   if (finding === undefined || replayCommand === undefined) return []
   return [{ text: words.coverage.replay, command: clean(replayCommand) }]
-}
-
-/** The line breaks of an invariant are only layout, so they need no escapes. */
-function spaced(text: string): string {
-  return text.trim().replaceAll(/\s+/g, ' ')
 }

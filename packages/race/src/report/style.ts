@@ -44,6 +44,8 @@ summary { cursor: pointer; list-style: none } summary::-webkit-details-marker { 
 .sections { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 380px), 1fr)); gap: 16px; margin-top: 28px }
 section { padding: 12px 14px; border: 1px solid var(--line); border-radius: 8px; background: var(--card) }
 ul { margin: 0; padding: 0; list-style: none; color: var(--quiet) } li + li { margin-top: 4px }
+.summary { margin-top: 14px } .summary ul { color: var(--ink); font-size: 15px } h2.steps { margin-top: 24px }
+.note { margin: 4px 0; padding-left: 10px; border-left: 2px solid var(--line); font: 13px/1.6 ui-monospace, monospace }
 code { display: block; color: var(--ink); user-select: all }
 @media (max-width: 760px) {
   .row { grid-template-columns: 26px repeat(var(--actors), 7px) minmax(0, 1fr) } .head { display: block; position: static }

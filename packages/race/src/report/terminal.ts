@@ -1,6 +1,6 @@
 import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { RaceResult } from '../result.ts'
-import { type Line, type RaceReportOptions, type Report, reportOf } from './report.ts'
+import { type Line, type RaceReportOptions, type Report, reportOf, type Section } from './report.ts'
 import type { Row, Span } from './rows.ts'
 import { padded, widthOf, wrapped } from './width.ts'
 
@@ -17,11 +17,17 @@ export function raceReport(result: RaceResult, options: RaceReportOptions = {}):
   warnOfMisspelling(options, ['language', 'width', 'subject', 'replayCommand', 'lessonUrl'])
   const report = reportOf(result, options)
   const width = Math.max(widthMin, options.width ?? 100)
-  const { title, lead, origin, rows, sections } = report
+  const { words, title, lead, summary, origin, rows, sections } = report
+  const block = ({ heading, lines }: Section): string[] => [
+    heading,
+    ...lines.flatMap((one) => item(one, width)),
+  ]
   const blocks = [
-    [title, lead, origin].flatMap((text) => (text === '' ? [] : wrapped(text, width))),
+    [title, lead].flatMap((text) => (text === '' ? [] : wrapped(text, width))),
+    ...summary.map(block),
+    origin === '' ? [] : [words.headings.steps, ...wrapped(origin, width)],
     ...(rows.length > 0 ? [schedule(report, width), legend(report, width)] : []),
-    ...sections.map(({ heading, lines }) => [heading, ...lines.flatMap((one) => item(one, width))]),
+    ...sections.map(block),
   ]
   return blocks
     .filter((lines) => lines.length > 0)
@@ -29,8 +35,11 @@ export function raceReport(result: RaceResult, options: RaceReportOptions = {}):
     .join('\n\n')
 }
 
-function item({ text, url, command }: Line, width: number): string[] {
-  const lines = [...wrapped(text, width - 2), ...[url ?? command ?? []].flat()]
+function item({ text, url, command, notes = [] }: Line, width: number): string[] {
+  const below = notes.flatMap((note) =>
+    wrapped(note, width - 6).map((line, index) => (index === 0 ? '  ' : '    ') + line),
+  )
+  const lines = [...wrapped(text, width - 2), ...below, ...[url ?? command ?? []].flat()]
   return lines.map((line, index) => `${index === 0 ? '-' : ' '} ${line}`)
 }
 

@@ -23,20 +23,28 @@ const replaysMax = 3
 /** No dump begins after the earlier ones have taken this long. */
 const dumpsMsMax = 60_000
 
+interface Sources {
+  /** By the number of each step. */
+  readonly sources: ReadonlyMap<number, RaceSource>
+  readonly sourceGap: RaceFinding['sourceGap']
+}
+
 /** The sources of the steps with these numbers, as far as they are certain. */
 export async function sourcesOf(
   { steps, plan, fault }: RaceFinding,
   numbers: readonly number[],
   harness: Harness,
-): Promise<ReadonlyMap<number, RaceSource>> {
+): Promise<Sources> {
   if (harness.deployment.replicas.every(({ pid }) => jvmPidsBelow(pid).length === 0))
-    return new Map()
+    return { sources: new Map(), sourceGap: 'no-jvm' }
   const wanted = new Map<string, number>()
   for (const number of numbers) {
     const step = steps[number - 1]
     if (step?.type === 'statement' && !step.isDelivery && step.statement.store !== 'rabbitmq')
       wanted.set(pathTo(step.actor, step.statement.shape, steps.slice(0, number - 1)), number)
   }
+  const { size } = wanted
+  if (size === 0) return { sources: new Map(), sourceGap: 'not-sought' }
   const needsRealExpiry = fault === 'pause' && harness.settings.pauseMs !== undefined
   const inspector = new StackInspector(harness, wanted, !needsRealExpiry)
   try {
@@ -49,7 +57,8 @@ export async function sourcesOf(
     // The finding stands, also if the service does not start once more.
     if (!(error instanceof RaceError)) throw error
   }
-  return inspector.sources
+  const { sources, gap } = inspector
+  return { sources, sourceGap: sources.size < size ? gap : undefined }
 }
 
 /** Names a statement by its actor's way to it. After other replies, the same SQL may come from another line. */
@@ -65,6 +74,8 @@ function pathTo(actor: number, shape: string, earlier: readonly RaceStep[]): str
 
 class StackInspector implements Inspector {
   readonly sources = new Map<number, RaceSource>()
+  /** What explains a missing source best, so far. */
+  gap: RaceFinding['sourceGap'] = 'not-reached'
   readonly suspendsExpiry: boolean
   readonly #harness: Harness
   /** The numbers of the steps whose threads are still unknown, by their paths. */
@@ -98,10 +109,11 @@ class StackInspector implements Inspector {
     if (openIn(replica).some((one) => isNeeded(one) && !this.#dumped.has(one)))
       await this.#match(replica)
     const thread = command && this.#senders.of(command)
-    if (thread === undefined || number === undefined) return
-    this.#wanted.delete(path)
-    const source = sourceOf(thread.frames)
+    if (number === undefined) return
+    if (thread !== undefined) this.#wanted.delete(path)
+    const source = thread && sourceOf(thread.frames)
     if (source !== undefined) this.sources.set(number, source)
+    else if (this.gap !== 'no-dump') this.gap = 'no-thread'
   }
 
   async #match(replica: Replica): Promise<void> {
@@ -135,6 +147,7 @@ class StackInspector implements Inspector {
       this.#jvms.set(pid, [jvm])
       return waiting
     }
+    if (answering.length === 0) this.gap = 'no-dump'
     this.#jvms.set(pid, answering)
     return []
   }

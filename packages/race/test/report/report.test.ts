@@ -18,6 +18,7 @@ const options = fc.record({
   width: fc.integer({ min: 40, max: 240 }),
 })
 const upTo = (count) => Array.from({ length: count }, (_, index) => index + 1)
+const stepsIn = (text) => text.split(/^(?:Steps|执行步骤)$/m)[1]?.split('\n\n')[1]
 const check = (text, holds) => fc.assert(fc.property(results(text), options, holds))
 
 describe('for any result', () => {
@@ -27,8 +28,8 @@ describe('for any result', () => {
       const expected = upTo(result.finding?.steps.length ?? 0)
       const ids = raceReportPage(result, given).matchAll(/id="step-(\d+)"/g)
       expect(Array.from(ids, ([, number]) => Number(number))).toEqual(expected)
-      const blocks = raceReport(result, given).split('\n\n')
-      const rows = expected.length > 0 ? [...blocks[1].matchAll(/^ {0,4}(\d+)(?:-(\d+))? /gm)] : []
+      const text = stepsIn(raceReport(result, given))
+      const rows = expected.length > 0 ? [...text.matchAll(/^ {0,4}(\d+)(?:-(\d+))? /gm)] : []
       folds += rows.filter(([, , last]) => last).length
       expect(rows.flatMap(([, first, last = first]) => upTo(last).slice(first - 1))).toEqual(
         expected,
@@ -115,8 +116,7 @@ test('a replay that leaves its plan points at a change of the service', () => {
   expect(raceReport(result, { width: 200 })).toContain(en.replayLeftPlan)
 })
 
-const scheduleIn = (width) =>
-  `\n${raceReport(violation(unlockBeforeCommit), { width }).split('\n\n')[1]}\n`
+const scheduleIn = (width) => `\n${stepsIn(raceReport(violation(unlockBeforeCommit), { width }))}\n`
 
 test('a wide terminal has a column for each request', () => {
   expect(scheduleIn(92)).toMatchInlineSnapshot(`
@@ -199,3 +199,60 @@ test.each([
     expect(raceReport(result, { language, width: 400 }).split('\n\n')[0]).toMatch(text)
   },
 )
+
+const both = (result, options = {}) =>
+  [raceReport, raceReportPage].map((write) => write(result, { width: 300, ...options }))
+
+test('the damage comes first, then each decisive source line once, and then the steps', () => {
+  const result = violation(unlockBeforeCommit)
+  for (const [number, line] of [
+    [3, 21],
+    [9, 20],
+    [10, 21],
+  ])
+    result.finding.steps[number - 1].source = {
+      lines: [{ file: 'Shop.java', line, method: 'buy' }],
+    }
+  for (const text of both(result)) {
+    const [top] = text.split('SET lock:1 a')
+    expect(top.match(/orders has 2 rows|Shop\.java:\d+/g)).toEqual([
+      'orders has 2 rows',
+      'Shop.java:21',
+      'Shop.java:20',
+    ])
+  }
+})
+
+test.each(Object.keys(en.sourceGaps))('a report names %s as why it has no source', (sourceGap) => {
+  const [top] = raceReport(violation(unlockBeforeCommit, { sourceGap }), { width: 300 }).split(
+    'Steps',
+  )
+  expect(top).toContain(en.sourceGaps[sourceGap])
+  expect(top).toContain('A in step 7: DEL lock:1')
+})
+
+test.each([
+  [['response', 'after'], 'only-responses'],
+  [['response', 'count'], 'not-serial'],
+  [[], 'not-serial'],
+])('differences in %j have the title %s', (types, title) => {
+  const differences = types.map((type) => ({ type, name: 'a', found: '2', serial: ['1'] }))
+  const result = violation(unlockBeforeCommit, { type: 'not-serial', differences })
+  for (const text of both({ ...result, invariant: undefined }))
+    expect(text).toContain(en.titles[title])
+})
+
+test("the service's output stands below its doubt, and is no doubt itself", () => {
+  const doubts = [{ code: 'no-effect', detail: 'GET /', output: ['first', 'second'] }]
+  const [text, page] = both({ verdict: 'undecided', requests: ['GET /'], doubts, coverage })
+  expect(text).toMatch(/Doubts\n- .*\n {4}Output: first\n {4}Output: second\n\n/)
+  expect(page).toMatch(/<li>A request changed(?:(?!<li>).)*second/)
+})
+
+test("a violation does not mention a running broker's policies", () => {
+  const result = {
+    ...violation(unlockBeforeCommit),
+    coverage: { ...coverage, hasRunningBroker: true },
+  }
+  expect(both(result).join()).not.toContain('policies')
+})

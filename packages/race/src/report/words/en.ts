@@ -27,6 +27,7 @@ export const en: Words = {
   titles: {
     invariant: 'Violated: the invariant does not hold',
     'not-serial': 'Violated: the outcome differs from every serial order',
+    'only-responses': 'Violated: only the responses differ from every serial order, not the data',
     'failed-request': 'Violated: a request fails only in a race',
     'stopped-listener': 'Violated: a listener has stopped',
     'endless-requeue': 'Violated: a message is requeued for ever',
@@ -36,6 +37,8 @@ export const en: Words = {
   },
   headings: {
     afterwards: 'Afterwards',
+    cause: 'Cause',
+    steps: 'Steps',
     doubts: 'Doubts',
     searched: 'What was searched',
     unseen: 'What was not seen',
@@ -117,6 +120,18 @@ export const en: Words = {
     after: (one) =>
       `Afterwards, ${one.name} got the response ${one.found}. After ${serialGets(one)}`,
   },
+  decisive: (actor, step, text) => `${actor} in step ${step}: ${text}`,
+  sourceGaps: {
+    'no-jvm': 'There are no source lines, since those need a JVM on Linux that accepts jcmd.',
+    'not-sought':
+      "Source lines are not looked up for a stuck schedule, for a queue's failure, with --wait-at, or where no statements conflict.",
+    'no-dump':
+      "Source lines are missing, since the JDK's jcmd was not found, failed or took too long. If the machine was busy, replay the schedule.",
+    'not-reached':
+      'Source lines are missing, since the replays that look them up took another way, perhaps after a timeout. Replay the schedule to try again.',
+    'no-thread':
+      'Source lines are missing where no single thread waited for the statement, as with an asynchronous call or a timeout of the driver.',
+  },
   noSingleOrder:
     'Each row, key and response is as in some serial order, but no single order has them all.',
   mayBeRefusal: 'If a response with status 200 was a refusal, describe it in "refusal".',
@@ -197,7 +212,7 @@ export const en: Words = {
     counts: ({ schedules, serialRuns, searchMs }) =>
       `${counted(schedules, 'schedule')} in ${(searchMs / 1000).toFixed(1)} s, and ${counted(serialRuns, 'serial run')}.`,
     stopped: 'The search stopped at the first violation.',
-    wentOn: 'The search went on after this failure, and confirmed no wrong data.',
+    wentOn: 'The search went on after this finding, and confirmed no wrong data.',
     refusal: (text) => `Only a race gives this response, which was accepted as a refusal: ${text}`,
     invariant: (invariant) => `The invariant: ${invariant}`,
     compared:

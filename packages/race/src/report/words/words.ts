@@ -42,6 +42,7 @@ export interface Words {
     Record<
       | 'invariant'
       | 'not-serial'
+      | 'only-responses'
       | 'failed-request'
       | QueueFailure['type']
       | 'undecided'
@@ -50,7 +51,9 @@ export interface Words {
       string
     >
   >
-  readonly headings: Readonly<Record<'afterwards' | 'doubts' | 'searched' | 'unseen', string>>
+  readonly headings: Readonly<
+    Record<'afterwards' | 'cause' | 'steps' | 'doubts' | 'searched' | 'unseen', string>
+  >
   readonly leads: {
     readonly nothingFound: (schedules: number) => string
     readonly notRepeated: string
@@ -93,6 +96,9 @@ export interface Words {
   readonly differences: Readonly<
     Record<RaceDifference['type'], (difference: RaceDifference) => string>
   >
+  /** Names a decisive step by its source line, or else by its statement. */
+  readonly decisive: (actor: string, step: number, text: string) => string
+  readonly sourceGaps: Readonly<Record<NonNullable<RaceFinding['sourceGap']>, string>>
   readonly noSingleOrder: string
   readonly mayBeRefusal: string
   readonly mayBeLog: string

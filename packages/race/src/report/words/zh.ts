@@ -17,6 +17,7 @@ export const zh: Words = {
   titles: {
     invariant: '发现违例：不变式不成立',
     'not-serial': '发现违例：结果与任何一种串行顺序都不同',
+    'only-responses': '发现违例：只有响应与任何一种串行顺序都不同，数据没有差异',
     'failed-request': '发现违例：有请求只在并发时失败',
     'stopped-listener': '发现违例：有监听器停止了消费',
     'endless-requeue': '发现违例：有消息无限次重新入队',
@@ -26,6 +27,8 @@ export const zh: Words = {
   },
   headings: {
     afterwards: '执行结果',
+    cause: '原因',
+    steps: '执行步骤',
     doubts: '疑点',
     searched: '搜索范围',
     unseen: '未能观察到的部分',
@@ -100,6 +103,17 @@ export const zh: Words = {
       `${one.name} 的响应是 ${one.found}，而${serially(one)}时是 ${either(one.serial)}。`,
     after: (one) =>
       `调度结束后，${one.name} 的响应是 ${one.found}，而${serially(one)}后是 ${either(one.serial)}。`,
+  },
+  decisive: (actor, step, text) => `${actor} 的第 ${step} 步：${text}`,
+  sourceGaps: {
+    'no-jvm': '报告中没有源码行，因为这需要服务运行在 Linux 上，并且是允许 jcmd 连接的 JVM。',
+    'not-sought': '调度未能结束、队列出错、使用了 --wait-at 或没有语句冲突时，不会查找源码行。',
+    'no-dump':
+      '缺少源码行，因为找不到 JDK 的 jcmd，或者它执行失败或超时。如果当时机器繁忙，请重放该调度。',
+    'not-reached':
+      '缺少源码行，因为查找源码行的重放没有执行到这些步骤，可能是发生了超时。可以重放该调度再试一次。',
+    'no-thread':
+      '有些语句找不到唯一一个等待它的线程，因此缺少源码行，异步调用或驱动超时时就会如此。',
   },
   noSingleOrder:
     '每一行、每个键和每个响应单独来看都符合某种串行顺序，但没有一种顺序能同时符合全部。',
@@ -179,7 +193,7 @@ export const zh: Words = {
     counts: ({ schedules, serialRuns, searchMs }) =>
       `用 ${(searchMs / 1000).toFixed(1)} 秒执行了 ${schedules} 个调度，另有 ${serialRuns} 次串行执行。`,
     stopped: '发现第一个违例后，搜索即告停止。',
-    wentOn: '发现这次失败后搜索仍继续进行，没有确认任何数据错误。',
+    wentOn: '发现这一问题后搜索仍继续进行，没有确认任何数据错误。',
     refusal: (text) => `这个响应只在并发时出现，已按拒绝处理：${text}`,
     invariant: (invariant) => `不变式：${invariant}`,
     compared: '没有给出不变式，因此每个调度的结果都与各种串行顺序的结果作了比较。',
