@@ -29,8 +29,8 @@ export interface Offer {
   readonly isVisible: boolean
   /** Present if it has a TTL, which may end before its delivery. */
   readonly delay?: DelayedMessage | undefined
-  /** The replica of the queue's only consumer, if that would begin with it beside its current work. */
-  readonly prefetchedBy?: number | undefined
+  /** If no consumer is free but the broker would send it to one: the queue on whose message that one is at work. */
+  readonly prefetchedBeside?: string | undefined
 }
 
 /** A thread or a channel of the service that takes messages. */
@@ -43,6 +43,10 @@ export interface Consumer {
   readonly state: 'waiting' | 'returning' | 'blocked'
   /** With `keepsCopy`, the message is offered once more. Resolves with undefined if the consumer has gone. */
   deliver(keepsCopy: boolean): Promise<Delivery | undefined>
+  /** Whether the broker sends it further messages before it has answered the first. */
+  readonly prefetches?: boolean
+  /** Delivers this message and the next at once. Without a next one, this one comes twice. */
+  readonly deliverTwo?: () => readonly Delivery[]
 }
 
 /** A message that a consumer has got. */

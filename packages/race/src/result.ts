@@ -111,7 +111,7 @@ export interface RaceDoubt {
     | 'unordered-messages'
     /** A message waits for its TTL, but the file lacks the fault `expire`. Detail: its queue. */
     | 'delayed-message'
-    /** A queue's only consumer could have worked on two messages at once, but got one after the other. Detail: the queue. */
+    /** A consumer works on several prefetched messages at once, but the schedules gave it one at a time. Detail: the queue. */
     | 'prefetched-message'
     /** A message can expire before its listener gets it, but the file has no invariant. Detail: its queue. */
     | 'expiring-message'

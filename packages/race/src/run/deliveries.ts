@@ -64,7 +64,7 @@ export class Deliveries {
   async refresh(stepped: Actor | undefined): Promise<void> {
     const { actors, context } = this.#run
     const { queues } = context.deployment
-    const offers = await queues.offers()
+    const offers = (await queues.offers()).filter(({ queue }) => queue !== this.#run.withheld)
     const delayed = this.#delayed()
     for (const message of delayed) {
       const causes = actors.filter((one) => one === stepped || one.role === 'worker')
@@ -161,6 +161,7 @@ export class Deliveries {
     const delivery = await deployment.queues.deliver(consumer, keepsCopy)
     if (delivery === undefined) return worker.end()
     this.#workers.set(consumer.identity, worker)
+    if (consumer.prefetches) profile.prefetched.add(offer.queue)
     worker.replica = gate.replica
     worker.start()
     worker.job = {
@@ -207,9 +208,7 @@ export class Deliveries {
 
   #isPossible(job: Pending['job']): boolean {
     if (!('shape' in job) || this.#freeConsumersOf(job).length > 0) return true
-    const isAtWork = this.#gates[job.prefetchedBy ?? -1]?.actors.some((one) => one.job)
-    if (isAtWork && !this.#run.context.settings.ignore(job.queue))
-      this.#run.context.doubt('prefetched-message', job.queue)
+    if (job.prefetchedBeside) this.#run.context.profile.backlogged.add(job.prefetchedBeside)
     const isCrowded = this.#gates.every((gate) => this.#loadOf(gate) > 0)
     if (job.consumers.some(({ state }) => state === 'blocked'))
       noteSharedConnection(this.#run, job.shape, isCrowded)

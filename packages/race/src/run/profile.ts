@@ -37,6 +37,10 @@ export class Profile {
   readonly deliveries: Set<string> = new Set()
   /** The queues without a listener in which a run has left a message. */
   readonly unconsumed: Set<string> = new Set()
+  /** The queues with a consumer that prefetches. */
+  readonly prefetched: Set<string> = new Set()
+  /** The queues whose consumer was at work while a message waited that the broker would have sent to it. */
+  readonly backlogged: Set<string> = new Set()
   /** The tables and keys that the idle service changes, such as a worker id's lease. */
   readonly renewed: Set<string> = new Set()
   /** The shapes that a replica sent as it started, without those that changed rows, since they seed data. */

@@ -25,6 +25,8 @@ export interface RunState {
   readonly context: RunContext
   /** A serial run begins each request after the end of the one before. So no request can wait for another. */
   readonly isSerial: boolean
+  /** A queue whose messages are not delivered. */
+  readonly withheld?: string | undefined
   /** The requests, and then the workers as they appear. */
   readonly actors: Actor[]
   readonly log: StepLog

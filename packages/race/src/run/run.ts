@@ -42,6 +42,8 @@ export interface RunOptions {
   /** In a serial run: the request before which the keys and the delayed messages expire. */
   readonly expiresBefore?: number
   readonly plan?: RacePlan
+  /** A queue whose messages pile up. */
+  readonly withheld?: string
   /** Whether a crash kills and restarts the process even where that could be spared. */
   readonly isCrashReal?: boolean
   readonly breakpoint?: RaceBreakpoint | undefined
@@ -83,6 +85,7 @@ export class Run {
     this.#state = {
       context,
       isSerial: options.order !== undefined,
+      withheld: options.withheld,
       actors: [...this.#requests],
       log: new StepLog(),
       wakeup: new Wakeup(context),

@@ -14,6 +14,7 @@ import { lineOf } from '../file/request-line.ts'
 import { Frontier } from './frontier.ts'
 import { HiddenSteps } from './hidden-steps.ts'
 import { Notes, shownMax } from './notes.ts'
+import { PrefetchCheck } from './prefetch.ts'
 import { Pruning } from './pruning.ts'
 import type { RacePlan } from '../schedule/plan.ts'
 import { runTrial, type Trial, type TrialOptions, unexplainedErrorsOf } from './trial.ts'
@@ -108,6 +109,7 @@ export class Search {
     const { settings, deployment } = harness
     const expiring = await deployment.stores.expiring(settings.expireMs + 2 * pauseMsOf(settings))
     const pruning = new Pruning(this.#frontier, deployment.stores.footprint, settings, expiring)
+    const prefetchCheck = new PrefetchCheck(harness)
     const began = this.#harness.clock.elapsed()
     while (this.#harness.clock.elapsed() - began < timeLimitMs && this.#counts.stuck < stuckMax) {
       const plan = this.#frontier.take()
@@ -116,6 +118,7 @@ export class Search {
       this.#searchMs = this.#harness.clock.elapsed() - began
       await this.#assess(trial)
       if (this.#violation !== undefined || this.isOutdated || harness.isDistorted) return
+      prefetchCheck.record(trial)
       await pruning.add(trial.hasFollowedPlan ? trial.branches : [], trial.steps)
       this.#report('searching')
     }
@@ -124,6 +127,7 @@ export class Search {
     // Work and state that only a concurrent run causes show here at the latest.
     await harness.watchIdle(harness.settings.settleMs / 2)
     await this.#recalibrate()
+    await prefetchCheck.run()
     const [only, second] = harness.settings.requests
     if (only !== undefined && second === undefined && this.#counts.schedules === 1)
       this.#doubts.push({ code: 'nothing-to-order', detail: lineOf(only) })

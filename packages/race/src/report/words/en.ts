@@ -166,7 +166,7 @@ export const en: Words = {
     'delayed-message': (detail) =>
       `A message waits in ${detail} for the end of its TTL, so what follows then was not tested. Add "expire" to "faults", or name the queue in "ignore".`,
     'prefetched-message': (detail) =>
-      `The only consumer of ${detail} may work on several messages at once, but the search gave it one at a time. Give it a channel of its own with a prefetch of 1, or let a second replica consume the queue too.`,
+      `The consumer of ${detail} may work on several messages at once, as a batch listener or a thread pool does. The schedules gave it one at a time, so races between those messages were not tried. The search covers a consumer that acknowledges each message before it begins the next, as one must with a prefetch of 1 on a channel of its own.`,
     'expiring-message': (detail) =>
       `A message can expire in ${detail} before its listener gets it, and no serial order shows what is right then. Write an "invariant", or name the queue in "ignore".`,
     'broker-policy': (detail) =>

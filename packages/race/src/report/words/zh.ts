@@ -148,7 +148,7 @@ export const zh: Words = {
     'delayed-message': (detail) =>
       `${detail} 中有一条消息在等待过期，过期之后的处理没有得到测试。请在 "faults" 中添加 "expire"，或把该队列列入 "ignore"。`,
     'prefetched-message': (detail) =>
-      `${detail} 唯一的消费者可能同时处理多条消息，但搜索每次只向它投递一条。请让它独占一个信道并把预取（prefetch）设为 1，或让第二个副本也消费该队列。`,
+      `${detail} 的消费者可能同时处理多条消息，批量监听器和线程池就是如此。各调度每次只向它投递一条，因此没有尝试这些消息之间的竞态。搜索能覆盖的是确认一条消息之后才处理下一条的消费者，例如独占一个信道且预取（prefetch）为 1 的消费者。`,
     'expiring-message': (detail) =>
       `${detail} 中的消息可能在监听器收到之前就过期，而任何串行顺序都无法说明此时怎样才算正确。请编写 "invariant"，或把该队列列入 "ignore"。`,
     'broker-policy': (detail) =>

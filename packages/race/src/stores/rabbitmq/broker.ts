@@ -65,8 +65,8 @@ export interface Subscription {
   readonly isExclusive: boolean
   /** Whether the broker would send it further messages before it has answered the first. */
   readonly prefetches: boolean
-  /** Whether it would begin with a further message while its channel is still at work. */
-  takesAnother(): boolean
+  /** If the broker would send it a message although its channel is at work: the queue of that work. */
+  prefetchesBeside(): string | undefined
   deliver(message: Message, isCopy: boolean): Delivery
 }
 
@@ -262,7 +262,8 @@ export class Broker {
           consumers: free.map((subscription) => this.#consumerOf(subscription, message)),
           canRedeliver: all.every(({ acknowledges }) => acknowledges),
           isVisible: false,
-          prefetchedBy: all.length === 1 && all[0]?.takesAnother() ? all[0].replica : undefined,
+          prefetchedBeside:
+            free.length > 0 ? undefined : all.map((one) => one.prefetchesBeside()).find(Boolean),
         }
       })
   }
@@ -317,7 +318,12 @@ export class Broker {
       else this.#rounds.set(keyOf(message), message.round)
       return Promise.resolve(subscription.deliver(message, keepsCopy))
     }
-    return { identity: channel, replica, state: 'waiting', deliver }
+    const deliverTwo = (): readonly Delivery[] => {
+      const [, next] = this.#waitingIn(message.queue)
+      this.#waiting = this.#waiting.filter((one) => one !== message && one !== next)
+      return [subscription.deliver(message, false), subscription.deliver(next ?? message, !next)]
+    }
+    return { identity: channel, replica, state: 'waiting', prefetches, deliver, deliverTwo }
   }
 
   /** The next look at the queues may be seconds away, and a TTL runs until then. That look reports a failure. */

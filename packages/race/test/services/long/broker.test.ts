@@ -27,9 +27,9 @@ describe.skipIf(!hasRabbitmq())('RabbitMQ behind its proxy', () => {
     return () => cleanup.run()
   }, 300_000)
 
-  async function open(virtualHost = 'shop', clientProperties = {}) {
+  async function open(virtualHost = 'shop') {
     const url = `amqp://127.0.0.1:${proxy.port}/${virtualHost}`
-    const connection = await connect(url, { clientProperties })
+    const connection = await connect(url)
     onTestFinished(() => connection.close())
     return connection
   }
@@ -158,15 +158,26 @@ describe.skipIf(!hasRabbitmq())('RabbitMQ behind its proxy', () => {
     expect(((await offer()) ?? delayedIn(first))?.round).toBe(round)
   })
 
-  test.each([
-    ['Node.JS', 'side by side', 0],
-    ['Java', 'one after the other', undefined],
-  ])('a client on %s handles prefetched messages %s', async (platform, _, replica) => {
-    const { queue, send, offer } = await declare()
-    const channel = await (await open('shop', { platform })).createChannel()
-    await channel.consume(queue, ignore)
+  test('a message that waits for a busy consumer with a prefetch names its queue', async () => {
+    const { queue, send, offer, consume } = await declare()
+    const deliver = await consume(10)
     await send('a')
-    expect((await offer()).prefetchedBy).toBe(replica)
+    await send('b')
+    expect((await offer()).prefetchedBeside).toBeUndefined()
+    await deliver(async (channel, message) => {
+      expect((await offer()).prefetchedBeside).toBe(queue)
+      channel.ack(message)
+    })
+  })
+
+  test('one acknowledgement settles two messages', async () => {
+    const { queue, send, offer } = await declare()
+    const channel = await (await open()).createChannel()
+    await channel.consume(queue, (one) => String(one.content) === 'b' && channel.ack(one, true))
+    await send('a')
+    await send('b')
+    await Promise.all((await offer()).consumers[0].deliverTwo().map(({ settled }) => settled))
+    expect(await offer()).toBeUndefined()
   })
 
   test.each([

@@ -10,8 +10,6 @@ export interface ConsumerContext extends StepContext {
   readonly broker: Broker
   readonly replica: number
   readonly toClient: (bytes: Buffer) => void
-  /** Whether the client may run a channel's handlers side by side. Java's runs them one after the other. */
-  readonly isConcurrent: () => boolean
 }
 
 interface Unacknowledged {
@@ -25,13 +23,13 @@ interface Unacknowledged {
   readonly settle: () => void
 }
 
-/** The consumers of one channel. They get one message at a time, as the threads of Java's client do. */
+/** The consumers of one channel. In a schedule, they get one message at a time. */
 export class ChannelConsumer {
   readonly #id: number
   readonly #context: ConsumerContext
   /** By consumer tag. */
   readonly #subscriptions = new Map<string, Subscription>()
-  #unacknowledged: Unacknowledged | undefined
+  #unacknowledged: readonly Unacknowledged[] = []
   #consumerCount = 0
   #lastTag = 0
   /** The prefetch of each new consumer, and that of the whole channel. Zero is no limit. */
@@ -43,7 +41,7 @@ export class ChannelConsumer {
   }
 
   get isBusy(): boolean {
-    return this.#unacknowledged !== undefined
+    return this.#unacknowledged.length > 0
   }
 
   get #prefetches(): boolean {
@@ -62,7 +60,7 @@ export class ChannelConsumer {
 
   /** Returns false if an exclusive consumer rules it out. */
   onConsume(queue: string, args: Buffer): boolean {
-    const { broker, replica, toClient, isConcurrent } = this.#context
+    const { broker, replica, toClient } = this.#context
     const reader = new FieldReader(args).skip(2)
     reader.shortString()
     const tag = reader.shortString() || `amq.ctag-${this.#id}-${++this.#consumerCount}`
@@ -73,16 +71,20 @@ export class ChannelConsumer {
     // The broker would close the connection.
     if (this.#prefetch.global > 0 && broker.topology.isQuorum(queue))
       broker.unsupported(`basic.consume ${queue} quorum, basic.qos global`)
+    const acknowledges = (bits & 2) === 0
     const subscription: Subscription = {
       queue,
       replica,
       channel: this,
-      acknowledges: (bits & 2) === 0,
+      acknowledges,
       isExclusive: (bits & 4) !== 0,
-      prefetches: this.#prefetches,
-      takesAnother: () =>
-        isConcurrent() &&
-        (subscription.prefetches || this.#unacknowledged?.message.queue !== queue),
+      // No prefetch limits a consumer that does not acknowledge.
+      prefetches: this.#prefetches || !acknowledges,
+      prefetchesBeside: () => {
+        const atWork = this.#unacknowledged[0]?.message.queue
+        const hasOwnLimit = atWork !== queue && this.#prefetch.global !== 1
+        return subscription.prefetches || hasOwnLimit ? atWork : undefined
+      },
       deliver: (message, isCopy) => this.#deliver(tag, message, isCopy),
     }
     if (!broker.subscribe(subscription)) return false
@@ -104,23 +106,27 @@ export class ChannelConsumer {
     return true
   }
 
-  /** Returns whether the method answers the open delivery. The broker refuses any other tag, as it would without a proxy. */
+  /** Returns whether the method answers open deliveries. The broker refuses any other tag, as it would without a proxy. */
   onAcknowledgement({ name, args }: Method): boolean {
-    const open = this.#unacknowledged
-    if (!/^basic\.(ack|nack|reject)$/.test(name) || open?.isAnswered !== false) return false
+    if (!/^basic\.(ack|nack|reject)$/.test(name)) return false
     const reader = new FieldReader(args)
     const [tag, bits] = [reader.number(8), reader.number(1)]
-    const isAll = tag === 0 && name !== 'basic.reject' && (bits & 1) !== 0
-    if (tag !== open.tag && !isAll) return false
+    const isMultiple = name !== 'basic.reject' && (bits & 1) !== 0
+    const answered = this.#unacknowledged.filter(
+      (one) => !one.isAnswered && (one.tag === tag || (isMultiple && (tag === 0 || one.tag < tag))),
+    )
+    const last = answered.at(-1)
+    if (last === undefined || (tag !== 0 && tag !== last.tag)) return false
     const requeues = (bits & (name === 'basic.nack' ? 2 : 1)) !== 0
     const type = name === 'basic.ack' ? 'ack' : requeues ? 'requeue' : 'reject'
-    const { queue, content } = open.message
-    open.isAnswered = true
-    open.steps.hold(messageStatement(type, queue, content.body), () => {
-      this.#settle(type, { isNack: name === 'basic.nack', keepsPlace: !this.#prefetches })
+    const { queue, content } = last.message
+    for (const open of answered) open.isAnswered = true
+    last.steps.hold(messageStatement(type, queue, content.body), () => {
+      const requeue = { isNack: name === 'basic.nack', keepsPlace: !this.#prefetches }
+      for (const open of answered) this.#settle(open, type, requeue)
       return { type: 'ok' }
     })
-    open.steps.add(() => open.steps.close())
+    last.steps.add(() => answered.forEach(({ steps }) => steps.close()))
     return true
   }
 
@@ -128,20 +134,21 @@ export class ChannelConsumer {
   close(): void {
     for (const one of this.#subscriptions.values()) this.#context.broker.unsubscribe(one)
     this.#subscriptions.clear()
-    if (this.#unacknowledged?.isAnswered === false) this.abort()
+    this.abort(this.#unacknowledged.filter(({ isAnswered }) => !isAnswered))
   }
 
   /** So does one whose answer is still held. */
-  abort(): void {
-    this.#unacknowledged?.steps.close()
-    this.#settle('requeue', { isNack: false, keepsPlace: true })
+  abort(deliveries: readonly Unacknowledged[] = this.#unacknowledged): void {
+    for (const open of deliveries) {
+      open.steps.close()
+      this.#settle(open, 'requeue', { isNack: false, keepsPlace: true })
+    }
   }
 
-  #settle(type: 'ack' | 'requeue' | 'reject', requeue: Requeue): void {
-    const open = this.#unacknowledged
-    this.#unacknowledged = undefined
-    if (open?.isCopy === false) this.#context.broker.settle(open.message, type, requeue)
-    open?.settle()
+  #settle(open: Unacknowledged, type: 'ack' | 'requeue' | 'reject', requeue: Requeue): void {
+    this.#unacknowledged = this.#unacknowledged.filter((one) => one !== open)
+    if (!open.isCopy) this.#context.broker.settle(open.message, type, requeue)
+    open.settle()
   }
 
   #deliver(consumerTag: string, message: Message, isCopy: boolean): Delivery {
@@ -157,7 +164,8 @@ export class ChannelConsumer {
     }
     const steps = new StepQueue(this.#context)
     const settled = new Promise<void>((settle) => {
-      this.#unacknowledged = { tag, message, isCopy, steps, isAnswered: false, settle }
+      const open = { tag, message, isCopy, steps, isAnswered: false, settle }
+      this.#unacknowledged = [...this.#unacknowledged, open]
     })
     return { statement, reply: { type: 'ok' }, settled, connection: steps }
   }

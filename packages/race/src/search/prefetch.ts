@@ -1,0 +1,160 @@
+/**
+ * The schedules give a consumer one message at a time, but RabbitMQ sends it as many as its prefetch allows. That makes
+ * no difference to a plain listener. One further run for each queue shows whether its consumer is one: the queue's
+ * messages pile up, the consumer gets two at once, and its statements are held to see what it does without their replies.
+ *
+ * | consumer | with statements a and b for each message | the schedules cover it |
+ * |---|---|---|
+ * | `plain` | a b ack a b ack | always |
+ * | `parallel` | a and a at once | unless a message had to wait, since other consumers then stood in for its threads |
+ * | `batch` | a b ack ack, or a a b b ack ack, or one ack for both | never |
+ */
+import type { Delivery } from '../offer.ts'
+import type { Command } from '../proxy/connection.ts'
+import { oneLine } from '../proxy/text.ts'
+import type { RaceStep } from '../result.ts'
+import type { Harness } from '../run/harness.ts'
+import type { RunContext } from '../run/run-state.ts'
+import { statementsIn } from '../run/step-log.ts'
+import { Wakeup } from '../run/wakeup.ts'
+import type { RacePlan } from '../schedule/plan.ts'
+import type { Replica } from '../service/deployment.ts'
+import type { Trial } from './trial.ts'
+
+/** How a worker begins when it has its consumer to itself. */
+interface Beginning {
+  /** The shapes of the workers' first statements. */
+  readonly shapes: ReadonlySet<string>
+  /** How many statements of these shapes one worker sends, at least and at most. */
+  readonly min: number
+  readonly max: number
+}
+
+/** Finds the consumers that work on several messages at once, and doubts their queues. */
+export class PrefetchCheck {
+  readonly #harness: Harness
+  /** By queue, the first plan in which a consumer could have had two messages. */
+  readonly #plans = new Map<string, RacePlan>()
+  /** By queue, the distinct sequences of shapes that its workers have sent. */
+  readonly #works = new Map<string, Map<string, readonly string[]>>()
+
+  constructor(harness: Harness) {
+    this.#harness = harness
+  }
+
+  record({ steps, taken }: Pick<Trial, 'steps' | 'taken'>): void {
+    const { prefetched, backlogged } = this.#harness.profile
+    const all = worksIn(steps)
+    for (const queue of prefetched.union(backlogged)) {
+      const works = all.filter(({ name }) => name === oneLine(queue))
+      if (works.length === 0) continue
+      const known = this.#works.get(queue) ?? new Map<string, readonly string[]>()
+      // A fault may cut a worker short.
+      if (taken.fault === undefined || known.size === 0)
+        for (const { shapes } of works) known.set(shapes.join('\n'), shapes)
+      this.#works.set(queue, known)
+      const hasTwo = backlogged.has(queue) || works.length > 1
+      if (hasTwo && !this.#plans.has(queue)) this.#plans.set(queue, taken.plan)
+    }
+  }
+
+  async run(): Promise<void> {
+    const harness = this.#harness
+    for (const [queue, plan] of this.#plans) {
+      const beginning = beginningOf([...(this.#works.get(queue)?.values() ?? [])])
+      if (beginning.shapes.size === 0 || harness.settings.ignore(queue)) continue
+      const style = await harness.run({ plan, withheld: queue }, async (run) => {
+        const offers = await harness.deployment.queues.offers()
+        const consumers = offers.find((one) => one.queue === queue)?.consumers ?? []
+        const { replica: index = -1, deliverTwo } =
+          consumers.find((one) => run.isServing(one.replica)) ?? {}
+        const replica = harness.deployment.replicas[index]
+        if (replica === undefined || deliverTwo === undefined) return 'unknown'
+        return styleOf(replica, deliverTwo, beginning, harness)
+      })
+      if (style !== 'plain' && (style !== 'parallel' || harness.profile.backlogged.has(queue)))
+        harness.doubt('prefetched-message', queue)
+    }
+  }
+}
+
+/** For each worker of RabbitMQ: its queue's name as a step shows it, and the shapes that it sent, without its answer. */
+function worksIn(steps: readonly RaceStep[]): readonly { name: string; shapes: string[] }[] {
+  const works: { name: string; shapes: string[] }[] = []
+  const byActor = new Map<number, string[]>()
+  for (const { actor, isDelivery, statement } of statementsIn(steps)) {
+    const { message, shape } = statement
+    if (isDelivery) {
+      const shapes: string[] = []
+      byActor.set(actor, shapes)
+      if (message?.type === 'deliver') works.push({ name: message.name, shapes })
+    } else if (message === undefined || message.type === 'publish') byActor.get(actor)?.push(shape)
+  }
+  return works
+}
+
+function beginningOf(works: readonly (readonly string[])[]): Beginning {
+  const shapes = new Set(works.flatMap((work) => work.slice(0, 1)))
+  const counts = works.map((work) => work.filter((shape) => shapes.has(shape)).length)
+  return { shapes, min: Math.min(...counts), max: Math.max(...counts) }
+}
+
+/** Gives a consumer two messages, and holds the statements with which a worker begins. All others pass. */
+export async function styleOf(
+  replica: Replica,
+  deliverTwo: () => readonly Delivery[],
+  { shapes, min, max }: Beginning,
+  context: Pick<RunContext, 'clock' | 'signal' | 'settings'>,
+): Promise<'plain' | 'parallel' | 'batch' | 'unknown'> {
+  const { settleMs, requestTimeoutMs } = context.settings
+  const { listener } = replica
+  const wakeup = new Wakeup(context)
+  const begun: Command[] = []
+  let [allowed, answers, unsettled] = [0, 0, 0]
+  replica.listener = {
+    onDone: (command) => listener?.onDone(command),
+    onEvent: (connection, event) => listener?.onEvent(connection, event),
+    onCommand(command) {
+      if (deliveries.some(({ connection }) => connection === command.connection)) answers++
+      if (!shapes.has(command.statement.shape) || begun.push(command) <= allowed) command.release()
+      wakeup.notify()
+    },
+  }
+  const deliveries = deliverTwo()
+  for (const { settled } of deliveries) {
+    if (settled === undefined) continue
+    unsettled++
+    void settled.then(() => unsettled--)
+  }
+  const acknowledges = unsettled > 0
+  const allow = (count: number): void => {
+    for (const command of begun.slice(allowed, count)) command.release()
+    allowed = count
+  }
+  /** Whether it sends more than is allowed without having answered. An answer takes another socket, so it may come late. */
+  const isAhead = async (): Promise<boolean> => {
+    const hasAnswered = (): boolean => answers > 0 || unsettled === 0
+    await wakeup.until(() => hasAnswered() || begun.length > allowed, requestTimeoutMs)
+    return !(await wakeup.until(hasAnswered, settleMs))
+  }
+  try {
+    const isParallel = (await isAhead()) && begun.length > 1
+    allow(max)
+    const isEarly = !isParallel && (await isAhead())
+    allow(Number.POSITIVE_INFINITY)
+    if (!(await wakeup.until(() => unsettled === 0, requestTimeoutMs))) {
+      await replica.kill()
+      return 'unknown'
+    }
+    const isBatch =
+      isEarly ||
+      (acknowledges && answers < 2) ||
+      !(await wakeup.until(() => begun.length >= 2 * min, requestTimeoutMs))
+    // What a consumer does after its answer must not reach the next run.
+    await wakeup.sleep(settleMs)
+    if (isBatch) return 'batch'
+    return isParallel ? 'parallel' : 'plain'
+  } finally {
+    replica.listener = listener
+  }
+}
