@@ -23,7 +23,7 @@ const consumers = {
   'acknowledging first': inTurn((tools, index) => (tools.ack(index), work(tools))),
   'plain, without acknowledgements': inTurn(work),
   'a thread pool': atOnce(thenAck),
-  'one acknowledgement for both': (tools) => inTurn(work)(tools).then(() => tools.ack(0, 1)),
+  'one acknowledgement for both': (tools) => atOnce(work)(tools).then(() => tools.ack(0, 1)),
   'a batch': (tools) => thenAck(tools, 0).then(() => tools.ack(1)),
   'a batch, without acknowledgements': work,
   async 'all reads before all writes'({ send, ack }) {
