@@ -100,7 +100,7 @@ function beginningOf(works: readonly (readonly string[])[]): Beginning {
 }
 
 /** Gives a consumer two messages, and holds the statements with which a worker begins. All others pass. */
-export async function styleOf(
+async function styleOf(
   replica: Replica,
   deliverTwo: () => readonly Delivery[],
   { shapes, min, max }: Beginning,

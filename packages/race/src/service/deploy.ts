@@ -5,6 +5,7 @@ import { Queues } from '../queues/queues.ts'
 import { RedisConsumers } from '../queues/redis-consumers.ts'
 import { ServerIsolation } from '../stores/mysql/isolation.ts'
 import { openServers, storesOf } from '../stores/servers.ts'
+import type { Stores } from '../stores/stores.ts'
 import type { Deployment } from './deployment.ts'
 import { Observations } from './observations.ts'
 import { ReapedCleanup } from './reaped-cleanup.ts'
@@ -66,14 +67,7 @@ export async function deploy(
       replicas.push(replica)
     }
     const stores = storesOf(servers, () => failure.signal.throwIfAborted())
-    // One after the other, because each may run the same migrations.
-    while (replicas.length < settings.replicas) {
-      await addReplica()
-      await replicas.at(-1)?.start()
-      const [first, second] = replicas
-      if (first && !second && settings.replicas > 1 && !isDirect)
-        await trySetup(first, stores, context)
-    }
+    await startReplicas(replicas, addReplica, stores, context)
     return {
       clock: realClock,
       stores,
@@ -89,5 +83,20 @@ export async function deploy(
     await cleanup.run()
     signal.throwIfAborted()
     throw error
+  }
+}
+
+/** One after the other, because each may run the same migrations. */
+async function startReplicas(
+  replicas: readonly ServiceReplica[],
+  addReplica: () => Promise<void>,
+  stores: Stores,
+  context: ReplicaContext,
+): Promise<void> {
+  while (replicas.length < context.settings.replicas) {
+    const [first, second] = replicas
+    if (first && !second && !context.isDirect) await trySetup(first, stores, context)
+    await addReplica()
+    await replicas.at(-1)?.start()
   }
 }

@@ -200,8 +200,7 @@ test.each([
   },
 )
 
-const both = (result, options = {}) =>
-  [raceReport, raceReportPage].map((write) => write(result, { width: 300, ...options }))
+const both = (result) => [raceReport, raceReportPage].map((write) => write(result, { width: 300 }))
 
 test('the damage comes first, then each decisive source line once, and then the steps', () => {
   const result = violation(unlockBeforeCommit)

@@ -57,8 +57,9 @@ test('a script splits into the statements that it was made of, each with its lin
 
 /** Reads the first of these files. */
 async function sentBy(files) {
-  const { path, remove } = await temporaryDirectory('race-test-')
-  onTestFinished(remove)
+  const folder = await temporaryDirectory('race-test-')
+  const { path } = folder
+  onTestFinished(() => folder.remove())
   mkdirSync(join(path, 'sql'))
   for (const [name, text] of Object.entries(files)) writeFileSync(join(path, name), text)
   return (await readSchema([join(path, Object.keys(files)[0])], path)).map(({ sql }) => sql)
