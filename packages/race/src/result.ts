@@ -84,6 +84,15 @@ export interface RaceFinding {
   readonly differences: readonly RaceDifference[]
   readonly replays: number
   readonly replaysFailed: number
+  /**
+   * Why steps lack their `source`.
+   * - `no-jvm`: no process of the service is a JVM on Linux that accepts `jcmd`.
+   * - `not-sought`: the schedule is stuck, a queue failed, there is a breakpoint, or no statement conflicts.
+   * - `no-dump`: `jcmd` is missing, failed or took too long.
+   * - `not-reached`: the replays for the thread dumps did not come to the step.
+   * - `no-thread`: no single thread of the service's own code waited for the statement.
+   */
+  readonly sourceGap?: 'no-jvm' | 'not-sought' | 'no-dump' | 'not-reached' | 'no-thread'
 }
 
 /** A reason why finding nothing would decide nothing. `detail` is data, in no language. */
@@ -102,7 +111,7 @@ export interface RaceDoubt {
     | 'unordered-messages'
     /** A message waits for its TTL, but the file lacks the fault `expire`. Detail: its queue. */
     | 'delayed-message'
-    /** A queue's only consumer could have worked on two messages at once, but got one after the other. Detail: the queue. */
+    /** A consumer works on several prefetched messages at once, but the schedules gave it one at a time. Detail: the queue. */
     | 'prefetched-message'
     /** A message can expire before its listener gets it, but the file has no invariant. Detail: its queue. */
     | 'expiring-message'

@@ -53,6 +53,7 @@ export class Jobs {
   async noteLeftWork(): Promise<boolean> {
     const { context, wakeup, log } = this.#run
     const { profile, settings } = context
+    if (this.#run.withheld !== undefined) return false
     for (const known of profile.background.values()) {
       const { statement, idleReply, stepPoints, isBlocking, feedsWorker } = known
       const isIgnored = [...statement.reads, ...statement.writes].every(settings.ignore)

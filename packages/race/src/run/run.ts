@@ -41,6 +41,8 @@ export interface RunOptions {
   readonly probes?: readonly number[]
   readonly expiries?: Expiries
   readonly plan?: RacePlan
+  /** A queue whose messages pile up. */
+  readonly withheld?: string
   /** Whether a crash kills and restarts the process even where that could be spared. */
   readonly isCrashReal?: boolean
   readonly breakpoint?: RaceBreakpoint | undefined
@@ -82,6 +84,7 @@ export class Run {
     this.#state = {
       context,
       isSerial: options.order !== undefined,
+      withheld: options.withheld,
       actors: [...this.#requests],
       log: new StepLog(),
       wakeup: new Wakeup(context),

@@ -14,6 +14,7 @@ import { lineOf } from '../file/request-line.ts'
 import { Frontier } from './frontier.ts'
 import { HiddenSteps } from './hidden-steps.ts'
 import { Notes, shownMax } from './notes.ts'
+import { PrefetchCheck } from './prefetch.ts'
 import { Pruning } from './pruning.ts'
 import type { RacePlan } from '../schedule/plan.ts'
 import { runTrial, type Trial, type TrialOptions, unexplainedErrorsOf } from './trial.ts'
@@ -64,6 +65,7 @@ export class Search {
     this.#frontier = new Frontier((shape) => harness.profile.isContended(shape))
     this.#hiddenSteps = new HiddenSteps(harness.deployment.stores.footprint)
     this.#revision = harness.profile.revision
+    harness.profile.unfinished.clear()
   }
 
   /** Whether it stopped because the service turned out to work differently than its plans assume. */
@@ -115,6 +117,7 @@ export class Search {
     const { settings, deployment } = harness
     const expiring = await deployment.stores.expiring(settings.expireMs + 2 * pauseMsOf(settings))
     const pruning = new Pruning(this.#frontier, deployment.stores.footprint, settings, expiring)
+    const prefetchCheck = new PrefetchCheck(harness)
     const began = this.#harness.clock.elapsed()
     while (this.#counts.stuck < stuckMax) {
       const plan = this.#frontier.take()
@@ -127,12 +130,14 @@ export class Search {
       await this.#assess(trial)
       if (this.#violation !== undefined || this.isOutdated || harness.isDistorted) return
       if (this.#calibration.keepsState) return
+      prefetchCheck.record(trial)
       await pruning.add(trial.hasFollowedPlan ? trial.branches : [], trial.steps)
     }
     this.#report()
     // Work and state that only a concurrent run causes show here at the latest.
     await harness.watchIdle(harness.settings.settleMs / 2)
     await this.#recalibrate()
+    await prefetchCheck.run()
     if (this.#counts.stuck < stuckMax)
       this.#doubts.push(...(await unreachedOf(harness, this.#counts.schedules)))
   }

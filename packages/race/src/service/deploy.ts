@@ -5,11 +5,12 @@ import { Queues } from '../queues/queues.ts'
 import { RedisConsumers } from '../queues/redis-consumers.ts'
 import { ServerIsolation } from '../stores/mysql/isolation.ts'
 import { openServers, storesOf } from '../stores/servers.ts'
+import type { Stores } from '../stores/stores.ts'
 import type { Deployment } from './deployment.ts'
 import { Observations } from './observations.ts'
 import { ReapedCleanup } from './reaped-cleanup.ts'
 import { type ReplicaContext, ServiceReplica } from './service-replica.ts'
-import { setUp } from './setup.ts'
+import { setUp, trySetup } from './setup.ts'
 
 const serverStartMsMax = 120_000
 
@@ -65,14 +66,11 @@ export async function deploy(
       if (!isDirect) guard.watch(replica, serverPorts)
       replicas.push(replica)
     }
-    // One after the other, because each may run the same migrations.
-    while (replicas.length < settings.replicas) {
-      await addReplica()
-      await replicas.at(-1)?.start()
-    }
+    const stores = storesOf(servers, () => failure.signal.throwIfAborted())
+    await startReplicas(replicas, addReplica, stores, context)
     return {
       clock: realClock,
-      stores: storesOf(servers, () => failure.signal.throwIfAborted()),
+      stores,
       queues,
       replicas,
       addReplica,
@@ -85,5 +83,20 @@ export async function deploy(
     await cleanup.run()
     signal.throwIfAborted()
     throw error
+  }
+}
+
+/** One after the other, because each may run the same migrations. */
+async function startReplicas(
+  replicas: readonly ServiceReplica[],
+  addReplica: () => Promise<void>,
+  stores: Stores,
+  context: ReplicaContext,
+): Promise<void> {
+  while (replicas.length < context.settings.replicas) {
+    const [first, second] = replicas
+    if (first && !second && !context.isDirect) await trySetup(first, stores, context)
+    await addReplica()
+    await replicas.at(-1)?.start()
   }
 }

@@ -33,6 +33,8 @@ const notSent: HttpResponse = { status: 0, headers: {}, body: '' }
 export class ServiceReplica implements Replica, GuardedReplica {
   readonly launch: Launch
   readonly ports: readonly number[]
+  /** By their setup requests, the sessions that this process gave before the others started. */
+  readonly earlySessions: Map<readonly RequestSettings[], Session> = new Map()
   readonly #context: ReplicaContext
   readonly #links: Links
   readonly #wiring: Wiring
@@ -93,6 +95,7 @@ export class ServiceReplica implements Replica, GuardedReplica {
     const { settings, cleanup, signal } = this.#context
     await this.kill()
     signal.throwIfAborted()
+    this.allowRoutingChanges()
     const { command, env } = this.launch
     const program = new Program(command, { cwd: settings.directory, env }, cleanup)
     this.#links.evidence = new Evidence()
@@ -108,6 +111,11 @@ export class ServiceReplica implements Replica, GuardedReplica {
     }
   }
 
+  /** Until the search sends its next request, it may declare, bind and delete in RabbitMQ. */
+  allowRoutingChanges(): void {
+    this.#context.servers.rabbitmq?.routing.allowChanges(this.#wiring.index)
+  }
+
   async kill(): Promise<void> {
     const killed = this.#program?.kill()
     // First, so that no held statement goes on while the process dies, and again for what it opened meanwhile.
@@ -117,9 +125,11 @@ export class ServiceReplica implements Replica, GuardedReplica {
     this.#context.queues.redis?.onExit(this.#wiring.index)
     this.#http.closeConnections()
     this.#links.reached.clear()
+    this.earlySessions.clear()
   }
 
   async send(request: RequestSettings, signal: AbortSignal): Promise<RaceResponse> {
+    this.#context.servers.rabbitmq?.routing.forbidChanges()
     const session = this.#context.sessions.get(request) ?? new Session()
     const { status, body, headers } = await this.exchange(request, session, signal)
     const isRedirect = status >= 300 && status < 400

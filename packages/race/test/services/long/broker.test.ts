@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { AmqpRelay } from '../../../src/proxy/amqp/relay/amqp-relay.ts'
 import { listen } from '../../../src/proxy/proxy.ts'
 import { ReapedCleanup } from '../../../src/service/reaped-cleanup.ts'
+import { urlOf } from '../../../src/stores/address.ts'
 import { Broker } from '../../../src/stores/rabbitmq/broker.ts'
 import { hasRabbitmq } from '../queue.ts'
 
@@ -26,9 +27,9 @@ describe.skipIf(!hasRabbitmq())('RabbitMQ behind its proxy', () => {
     return () => cleanup.run()
   }, 300_000)
 
-  async function open(virtualHost = 'shop', clientProperties = {}) {
+  async function open(virtualHost = 'shop') {
     const url = `amqp://127.0.0.1:${proxy.port}/${virtualHost}`
-    const connection = await connect(url, { clientProperties })
+    const connection = await connect(url)
     onTestFinished(() => connection.close())
     return connection
   }
@@ -36,6 +37,7 @@ describe.skipIf(!hasRabbitmq())('RabbitMQ behind its proxy', () => {
   /** A new queue, with a channel that publishes to it. */
   async function declare(args = {}) {
     broker.unordered.clear()
+    broker.routing.allowChanges(0)
     const connection = await open()
     const publisher = (await connection.createConfirmChannel()).on('error', ignore)
     const { queue } = await publisher.assertQueue(`q${++queues}`, { arguments: args })
@@ -156,15 +158,60 @@ describe.skipIf(!hasRabbitmq())('RabbitMQ behind its proxy', () => {
     expect(((await offer()) ?? delayedIn(first))?.round).toBe(round)
   })
 
-  test.each([
-    ['Node.JS', 'side by side', 0],
-    ['Java', 'one after the other', undefined],
-  ])('a client on %s handles prefetched messages %s', async (platform, _, replica) => {
-    const { queue, send, offer } = await declare()
-    const channel = await (await open('shop', { platform })).createChannel()
-    await channel.consume(queue, ignore)
+  test('a message that waits for a busy consumer with a prefetch names its queue', async () => {
+    const { queue, send, offer, consume } = await declare()
+    const deliver = await consume(10)
     await send('a')
-    expect((await offer()).prefetchedBy).toBe(replica)
+    await send('b')
+    expect((await offer()).prefetchedBeside).toBeUndefined()
+    await deliver(async (channel, message) => {
+      expect((await offer()).prefetchedBeside).toBe(queue)
+      channel.ack(message)
+    })
+  })
+
+  test('one acknowledgement settles two messages', async () => {
+    const { queue, send, offer } = await declare()
+    const channel = await (await open()).createChannel()
+    await channel.consume(queue, (one) => String(one.content) === 'b' && channel.ack(one, true))
+    await send('a')
+    await send('b')
+    await Promise.all((await offer()).consumers[0].deliverTwo().map(({ settled }) => settled))
+    expect(await offer()).toBeUndefined()
+  })
+
+  test.each([
+    [{}, [true, true]],
+    [{}, [true, false]],
+    [{}, [false, true]],
+    [{ 'x-single-active-consumer': true }, [true]],
+  ])('with %j, consumers that are exclusive %j end as on the broker itself', async (args, row) => {
+    const direct = await connect(urlOf('amqp', broker.address))
+    onTestFinished(() => direct.close())
+    const { queue } = await declare(args)
+    const errors = []
+    for (const connection of [direct, await open()]) {
+      const channels = await Promise.all(row.map(() => connection.createChannel()))
+      for (const [index, exclusive] of row.entries())
+        await channels[index]
+          .on('error', ignore)
+          .consume(queue, ignore, { exclusive })
+          .catch(({ message }) => errors.push(message))
+      for (const channel of channels.slice(0, -1)) await channel.close()
+      await (await connection.createChannel()).checkQueue(queue)
+    }
+    expect(errors).toEqual([expect.stringContaining('403'), errors[0]])
+  })
+
+  test('a global prefetch on a quorum queue, and a late binding, are named', async () => {
+    const { queue } = await declare(quorum)
+    const channel = await (await open()).createChannel()
+    await channel.prefetch(5, true)
+    await channel.consume(queue, ignore)
+    broker.routing.forbidChanges()
+    await channel.assertQueue(queue, { arguments: quorum })
+    await channel.bindQueue(queue, 'amq.direct', 'a')
+    expect(named()).toMatch(/^basic.consume .* global,queue.bind q\d+ amq.direct a$/)
   })
 
   test('a quorum queue serves two consumers that ask to be exclusive', async () => {
