@@ -7,14 +7,14 @@ export class Broker {
   topology = { isShared: false }
   unordered = new Set()
   stoppedListeners = []
-  /** Each has `queue`, `replica`, `prefetch`, `isBusy` and `deliver`. */
+  /** Each has `queue`, `replica`, `prefetch`, `unacknowledged` and `deliver`. */
   consumers = new Set()
-  #delays
+  #queues
   #waiting = []
 
-  /** `delays` gives, by queue, its `ttlMs` and the queue that its messages go `to`. */
-  constructor(delays = {}) {
-    this.#delays = delays
+  /** A queue may have a `ttlMs` with the queue that its messages then go `to`, or `hasSingleConsumer`. */
+  constructor(queues = {}) {
+    this.#queues = queues
   }
 
   get delayed() {
@@ -27,7 +27,7 @@ export class Broker {
   }
 
   add(queue, body, round = 1) {
-    const { ttlMs, to } = this.#delays[queue] ?? {}
+    const { ttlMs, to } = this.#queues[queue] ?? {}
     const message = { queue, body, round }
     const expire = () => {
       this.#remove(message)
@@ -42,11 +42,20 @@ export class Broker {
     const firsts = new Map(this.#waiting.toReversed().map((one) => [one.queue, one]))
     return [...firsts].flatMap(([queue, message]) => {
       const all = [...this.consumers].filter((one) => one.queue === queue)
-      const consumers = all.filter(({ isBusy }) => !isBusy).map((one) => this.#offer(one, message))
-      const offer = { id: queue, queue, shape: messageShape('deliver', queue), consumers }
-      return all.length > 0
-        ? { ...offer, round: message.round, canRedeliver: true, isVisible: false }
-        : []
+      const active = this.#queues[queue]?.hasSingleConsumer ? all.slice(0, 1) : all
+      const free = active.filter(({ unacknowledged }) => unacknowledged === 0)
+      const isPrefetched = free.length === 0 && active.some(({ prefetch }) => prefetch > 1)
+      if (all.length === 0) return []
+      return {
+        id: queue,
+        queue,
+        shape: messageShape('deliver', queue),
+        round: message.round,
+        consumers: free.map((consumer) => this.#offer(consumer, message)),
+        canRedeliver: true,
+        isVisible: false,
+        prefetchedBeside: isPrefetched ? queue : undefined,
+      }
     })
   }
 
@@ -67,13 +76,24 @@ export class Broker {
   forget() {}
 
   #offer(consumer, message) {
-    const deliver = async (keepsCopy) => {
-      if (consumer.isBusy || !this.#waiting.includes(message)) return undefined
-      this.#remove(message)
-      if (keepsCopy) this.add(message.queue, message.body, message.round)
-      return consumer.deliver(message)
+    const take = (messages) => {
+      for (const one of messages) this.#remove(one)
+      return consumer.deliver(messages)
     }
-    return { identity: consumer, replica: consumer.replica, state: 'waiting', deliver }
+    const deliver = async (keepsCopy) => {
+      if (consumer.unacknowledged > 0 || !this.#waiting.includes(message)) return undefined
+      if (keepsCopy) this.add(message.queue, message.body, message.round)
+      return take([message])[0]
+    }
+    const next = this.#waiting.find((one) => one !== message && one.queue === message.queue)
+    return {
+      identity: consumer,
+      replica: consumer.replica,
+      state: 'waiting',
+      prefetches: consumer.prefetch > 1,
+      deliver,
+      deliverTwo: () => take([message, next ?? message]),
+    }
   }
 
   #remove(message) {

@@ -29,12 +29,14 @@ class Execution {
       const [, route, argument] = line.split('/')
       this.#add({ isRequest: true }, processes[index % 2].routes[route](argument))
     }
-    for (const { timers = [], consumers = [], listeners = [] } of processes) {
+    for (const [index, { timers = [], consumers = [], listeners = [] }] of processes.entries()) {
       for (const { work } of timers) this.#add({ next: work, isTimer: true })
       for (const { key, work } of consumers)
         this.#add({ next: () => this.keys.entries.has(key) && popped(key, work) })
-      for (const { queue, work } of listeners)
-        this.#add({ next: () => this.#delivered(queue, work) })
+      for (const { queue, work, style } of listeners) {
+        if (index > 0 && service.queues[queue]?.hasSingleConsumer && style !== 'pool') continue
+        this.#add({ next: () => this.#delivered(queue, work, style === 'batch' ? Infinity : 1) })
+      }
     }
   }
 
@@ -119,7 +121,7 @@ class Execution {
     let result
     try {
       if (type === 'publish')
-        this.#messages.push({ queue: this.#service.delays?.[queue]?.to ?? queue, body })
+        this.#messages.push({ queue: this.#service.queues?.[queue]?.to ?? queue, body })
       else result = type === 'sql' ? this.database.execute(thread, text) : this.keys.execute(words)
     } catch (error) {
       if (!(error instanceof ServerError)) throw error
@@ -156,9 +158,10 @@ class Execution {
     Object.assign(thread, { program: undefined, replies: thread.isRequest ? [thread.result] : [] })
   }
 
-  #delivered(queue, work) {
-    const index = this.#messages.findIndex((message) => message.queue === queue)
-    return index >= 0 && work(this.#messages.splice(index, 1)[0].body)
+  #delivered(queue, work, countMax) {
+    const taken = this.#messages.filter((message) => message.queue === queue).slice(0, countMax)
+    this.#messages = this.#messages.filter((message) => !taken.includes(message))
+    return taken.length > 0 && work(...taken.map(({ body }) => body))
   }
 }
 

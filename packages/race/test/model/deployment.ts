@@ -77,7 +77,7 @@ class Replica {
 
   onDone(command) {
     const { statement, reply, connection } = command
-    if (this.listener?.actors.some(({ open }) => open.includes(command))) this.machine.onStatement()
+    if (this.listener?.actors?.some(({ open }) => open.includes(command))) this.machine.onStatement()
     this.servers.footprint.record(statement, connection)
     if (this.#world.queues.redis.onDone(command)) return
     if (this.listener !== undefined) this.listener.onDone(command)
@@ -100,7 +100,7 @@ export async function searchModel(service, conditions = {}, options = {}) {
   const machine = new Machine(conditions)
   const clock = machine.clockOf('search')
   const { signal } = new AbortController()
-  const broker = settings.rabbitmq ? new Broker(service.delays) : undefined
+  const broker = settings.rabbitmq ? new Broker(service.queues) : undefined
   const servers = new Servers(service, machine, broker)
   const consumers = new RedisConsumers(servers, settings, clock, signal)
   const queues = new Queues(consumers, broker, clock, new AbortController())

@@ -71,34 +71,41 @@ export class Process {
     for (;;) await this.#run(take())
   }
 
-  #listen({ queue, work }) {
+  /** A `plain` listener takes its messages one after the other, a `pool` side by side, and a `batch` together. */
+  #listen({ queue, work, prefetch = 1, style = 'plain' }) {
     const { broker, index } = this.#link
-    const consumer = { queue, replica: index, isBusy: false }
-    consumer.deliver = ({ body, round }) => {
-      const connection = this.#open('rabbitmq')
-      const answer = async () => {
-        await this.#think()
-        const isFailed = (await this.#run(work(body))) instanceof Error
-        const type = isFailed ? 'requeue' : 'ack'
-        const result = await this.#toBroker(connection, eventOf(type, queue, body), () => {})
-        return isFailed || result instanceof Error
-      }
-      consumer.isBusy = true
-      const lost = new Promise((resolve) => (connection.onClose = () => resolve(true)))
-      const settled = Promise.race([answer(), lost]).then((comesBack) => {
-        if (comesBack) broker.add(queue, body, round + 1)
-        this.#all = this.#all.filter((one) => one !== connection)
-        consumer.isBusy = false
+    const consumer = { queue, prefetch, replica: index, unacknowledged: 0 }
+    let turn = Promise.resolve()
+    const handle = (...bodies) => this.#think().then(() => this.#run(work(...bodies)))
+    consumer.deliver = (messages) => {
+      const batch = style === 'batch' && handle(...messages.map(({ body }) => body))
+      return messages.map((message) => {
+        const begin = style === 'plain' ? turn : Promise.resolve()
+        const delivery = this.#settle(consumer, message, batch || begin.then(() => handle(message.body)))
+        turn = delivery.settled
+        return delivery
       })
-      return {
-        statement: eventOf('deliver', queue, body),
-        reply: { type: 'ok' },
-        settled,
-        connection,
-      }
     }
     this.#consumers.push(consumer)
     broker.consumers.add(consumer)
+  }
+
+  /** Answers a message after its work. It comes back if the work fails, or if the connection breaks. */
+  #settle(consumer, { queue, body, round }, work) {
+    const connection = this.#open('rabbitmq')
+    const answered = work.then(async (result) => {
+      const type = result instanceof Error ? 'requeue' : 'ack'
+      const error = await this.#toBroker(connection, eventOf(type, queue, body), () => {})
+      return type === 'requeue' || error !== undefined
+    })
+    const lost = new Promise((resolve) => (connection.onClose = () => resolve(true)))
+    consumer.unacknowledged++
+    const settled = Promise.race([answered, lost]).then((comesBack) => {
+      if (comesBack) this.#link.broker.add(queue, body, round + 1)
+      this.#all = this.#all.filter((one) => one !== connection)
+      consumer.unacknowledged--
+    })
+    return { statement: eventOf('deliver', queue, body), settled, connection }
   }
 
   /** Resolves with the thread's result, or with its error. */

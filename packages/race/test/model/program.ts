@@ -2,7 +2,7 @@
  * A modelled service is a set of generators, which yield what they want done. So one text runs in three ways: under
  * brute force, in the model of a deployment, and as a process on real servers.
  *
- * A service has `schema`, `keys`, `delays` (queues whose messages move on after a TTL), a race `file`, and `start`, which
+ * A service has `schema`, `keys`, the settings of its `queues`, a race `file`, and `start`, which
  * gives one process its `routes`, `timers`, `consumers` of Redis lists and `listeners` of the broker. A route that
  * returns false gives status 409, and one that throws gives 500.
  */

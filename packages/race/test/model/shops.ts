@@ -4,20 +4,23 @@ import { backOff, now, publish, redis, sleep, spawn, sql, transaction } from './
 
 const halfHourMs = 1_800_000
 
-/** Two buyers want the last item. `scope` puts a transaction within the guard, or around it. */
-function* sell({ guard, scope, write }, buyer) {
+/** Sells the last item, with one look at the stock for all `buyers`. `scope` puts a transaction within the guard, or around it. */
+function* sell({ guard, scope, write }, buyers) {
   function* take() {
     const [{ stock }] = yield* sql(
       `select stock from item${guard === 'row-lock' ? ' for update' : ''}`,
     )
     if (stock <= 0) return false
     const condition = write === 'conditional' ? ' where stock > 0' : ''
-    if ((yield* sql(`update item set stock = stock - 1${condition}`)) === 0) return false
-    return (yield* sql(`insert into orders values (${buyer}, 'new', 0)`)) > 0
+    for (const buyer of buyers) {
+      if ((yield* sql(`update item set stock = stock - 1${condition}`)) === 0) return false
+      yield* sql(`insert into orders values (${buyer}, 'new', 0)`)
+    }
+    return true
   }
   function* guarded(work) {
     if (guard === 'none' || guard === 'row-lock') return yield* work
-    while ((yield* redis('SET', 'lock', buyer, 'PX', 30_000, 'NX')) === null) {
+    while ((yield* redis('SET', 'lock', buyers[0], 'PX', 30_000, 'NX')) === null) {
       if (guard === 'try-lock') return false
       yield* backOff(20)
     }
@@ -30,7 +33,7 @@ function* sell({ guard, scope, write }, buyer) {
 }
 
 /** The ways in which a request gets `work` done: what it does with its buyer, and what each process runs for that. */
-function carriersOf(work, { job, delayMs }) {
+function carriersOf(work, { job, delayMs, prefetch }) {
   const outbox = (handle, claims) => ({
     hand: (buyer) => sql(`insert into outbox values (${buyer}, 0)`),
     timers: [
@@ -57,13 +60,27 @@ function carriersOf(work, { job, delayMs }) {
     yield* spawn(afterResponse(buyer))
   }
   const push = (buyer) => redis('LPUSH', 'jobs', buyer)
-  const listeners = [{ queue: 'orders', work }]
+  const listeners = [{ queue: 'orders', work, prefetch }]
+  const behindBroker = (queue, listener) => ({
+    hand: (buyer) => publish(queue, buyer),
+    listeners: [{ queue, work, prefetch, ...listener }],
+  })
+  function* pollBatch() {
+    const buyers = []
+    for (const { id } of yield* sql('select id from outbox where sent = 0'))
+      if (yield* sql(`update outbox set sent = 1 where id = ${id} and sent = 0`)) buyers.push(id)
+    if (buyers.length > 0) yield* work(...buyers)
+  }
   return {
     request: { hand: work, answers: true },
     thread: { hand: handOver },
     list: { hand: push, consumers: [{ key: 'jobs', work }] },
     'polled-list': { hand: push, timers: [{ ...job, work: poll }] },
-    broker: { hand: (buyer) => publish('orders', buyer), listeners },
+    broker: behindBroker('orders'),
+    'single-consumer': behindBroker('single'),
+    'thread-pool': behindBroker('single', { style: 'pool', prefetch: 10 }),
+    'batch-listener': behindBroker('orders', { style: 'batch', prefetch: 10 }),
+    'batch-job': { ...outbox(), timers: [{ ...job, work: pollBatch }] },
     outbox: outbox(work, true),
     'unclaimed-outbox': outbox(work, false),
     'outbox-to-broker': { ...outbox((id) => publish('orders', id), true), listeners },
@@ -71,7 +88,7 @@ function carriersOf(work, { job, delayMs }) {
 }
 
 function saleOf(design, surroundings) {
-  const carriers = carriersOf((buyer) => sell(design, buyer), surroundings)
+  const carriers = carriersOf((...buyers) => sell(design, buyers), surroundings)
   const { hand, answers, ...background } = carriers[design.carrier]
   function* buy(buyer) {
     const result = yield* hand(buyer)
@@ -171,7 +188,7 @@ export function shopOf(design, surroundings = {}) {
       'insert into item values (1)',
       'insert into lease values (0)',
     ],
-    delays: { delay: { ttlMs: halfHourMs, to: 'orders' } },
+    queues: { delay: { ttlMs: halfHourMs, to: 'orders' }, single: { hasSingleConsumer: true } },
     invariant,
     start: () => ({
       ...parts,
@@ -200,7 +217,7 @@ export const designs = fc.oneof(
     weight: 5,
     arbitrary: plain({
       carrier: weighted([
-        ['request', 6],
+        ['request', 10],
         ...Object.keys(carriersOf(undefined, {}))
           .slice(1)
           .map((name) => [name, 1]),
@@ -235,6 +252,7 @@ export const designs = fc.oneof(
 export const surroundings = plain({
   hasInvariant: fc.boolean(),
   hasLogin: fc.boolean(),
+  prefetch: fc.constantFrom(1, 10),
   filterReads: fc.nat(3),
   delayMs: fc.constantFrom(0, 20, 300),
   job: weighted([
