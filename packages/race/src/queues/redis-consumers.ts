@@ -75,7 +75,7 @@ export class RedisConsumers {
   /** Called with each command as it arrives. Returns whether it is a consumer's, and has been taken over. */
   onCommand(replica: number, command: Command, isStarting: boolean): boolean {
     const { queueRead, isBlocking, statement } = command
-    if (queueRead === undefined) return false
+    if (queueRead === undefined || queueRead.isPeek) return false
     const readers = this.#readers.get(`${replica} ${idOf(queueRead)}`)
     if (readers !== undefined) readers.isPollerAway = false
     if (readers?.latest.reply?.type === 'nil' && this.#wasEmptyRecently(readers))
@@ -88,7 +88,7 @@ export class RedisConsumers {
   /** Takes over a read that belongs to no actor. Returns false if it must go to the server after all. */
   adopt(replica: number, command: Command): boolean {
     const { queueRead, isBlocking, statement } = command
-    if (queueRead === undefined) return false
+    if (queueRead === undefined || queueRead.isPeek) return false
     const readers = this.#readersOf(replica, queueRead, command)
     readers.latest = command
     if (isBlocking) {

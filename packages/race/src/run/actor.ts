@@ -6,7 +6,7 @@ import type { Delivery } from '../offer.ts'
 import type { Replica } from '../service/deployment.ts'
 import type { Statement } from '../statement.ts'
 import { CycleDetector } from './cycles.ts'
-import { outlineOf } from './replies.ts'
+import { outlineOf, sizeOf } from './replies.ts'
 
 /** What a thread does after this long at a held statement, it does not do in parallel with that statement. */
 const timeoutMsMin = 100
@@ -175,10 +175,7 @@ export class Actor {
     this.#occurrences.set(shape, (this.#occurrences.get(shape) ?? 0) + 1)
     this.#doneCount++
     if (this.job?.poll === undefined) return
-    const { reply } = command
-    this.#path = digestOf(
-      `${this.#path} ${shape} ${reply?.type === 'rows' ? reply.count : outlineOf(reply)}`,
-    )
+    this.#path = digestOf(`${this.#path} ${shape} ${sizeOf(command.reply)}`)
   }
 
   end(): void {

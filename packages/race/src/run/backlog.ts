@@ -30,9 +30,11 @@ export async function backlogOf(
   }
   if (!collectionRead.test(poll.shape)) return undefined
   const { keys } = await stores.contents((name) => !poll.reads.includes(name))
+  const sentAt = Math.max(0, ...poll.text.split(' ').filter(isTime).map(msOf))
+  const dueAt = (sentAt > 0 ? sentAt + time.ageMs : clock.wall()) + time.aheadMs
   // A script may name any key. Only a member with a time, as in a delay queue, is known to be work.
   const isDue = (value: unknown): boolean =>
-    isTime(String(value)) ? msOf(String(value)) <= clock.wall() + time.aheadMs : !isScript(poll)
+    isTime(String(value)) ? msOf(String(value)) <= dueAt : !isScript(poll)
   return [...keys.values()].flatMap((text) => Object.values(jsonIn(text) ?? {})).filter(isDue)
     .length
 }

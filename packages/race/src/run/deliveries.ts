@@ -150,18 +150,16 @@ export class Deliveries {
   }
 
   /**
-   * Delivers at once, to a worker that is numbered now, and returns whether it did. A job's poll of Redis cannot wait,
-   * since requests may share its connection. An old plan has no such step for other workers either.
+   * Delivers at once, to a worker that is numbered now, and returns whether it did. That is for a poll which cannot
+   * wait, and for an old plan, which has no such steps.
    */
   async takeAtOnce(stepped: Actor | undefined): Promise<boolean> {
-    const { context, actors, isSerial } = this.#run
-    const { jobs } = context.profile
+    const { context, actors, isSerial, jobs } = this.#run
     const oldWorkers = isSerial ? undefined : context.profile.oldWorkers
     const move = this.moves().ordered.find(({ shape }) => {
-      const store = jobs.find(({ statement }) => statement.shape === shape)?.statement.store
-      return oldWorkers === 'polls'
-        ? store !== undefined
-        : store === 'redis' || oldWorkers !== undefined
+      const job = jobs.find(({ statement }) => statement.shape === shape)
+      if (oldWorkers === undefined) return job?.canWait === false
+      return oldWorkers !== 'polls' || job !== undefined
     })
     if (move === undefined) return false
     const isFed = oldWorkers === 'own-number' && stepped?.job?.statement.shape !== move.shape
@@ -180,7 +178,9 @@ export class Deliveries {
     const [consumer] = this.#freeConsumersOf(offer)
     const gate = consumer && this.#gates[consumer.replica]
     if (consumer === undefined || gate === undefined) return worker.end()
-    const isCrowded = this.#gates.every((one) => this.#loadOf(one) > 0)
+    // A poll that cannot wait would keep a further replica busy too.
+    const canWait = profile.background.get(offer.shape)?.canWait !== false
+    const isCrowded = canWait && this.#gates.every((one) => this.#loadOf(one) > 0)
     gate.switchTo('ordering')
     const delivery = await deployment.queues.deliver(consumer, keepsCopy)
     if (delivery === undefined) return worker.end()

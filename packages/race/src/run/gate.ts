@@ -116,6 +116,7 @@ export class Gate {
       command.release()
     } else {
       if (connection.queue.some((ahead) => this.#deferred.includes(ahead))) this.releaseDeferred()
+      for (const poll of this.polls) if (poll.connection === connection) this.#makeWay(poll)
       this.#sort(command)
     }
     this.#run.wakeup.notify()
@@ -139,6 +140,11 @@ export class Gate {
     if (event === 'message' && this.#mode === 'ordering' && !this.actors.some(isThinking))
       this.#startWorker('message')
     this.#run.wakeup.notify()
+  }
+
+  /** A poll of Redis must not hold up the requests that share its connection. With an empty reply, it seems to have come earlier. */
+  #makeWay({ statement, queueRead }: Command): void {
+    if (this.#run.context.profile.background.get(statement.shape)?.canWait) queueRead?.answerEmpty()
   }
 
   #sort(command: Command): void {
@@ -200,8 +206,14 @@ export class Gate {
     const isSame = ({ shape }: Statement): boolean => shape === command.statement.shape
     known.statement = command.statement
     known.sentAt = clock.elapsed()
-    known.senders.add(this.replica)
-    if (profile.jobs.includes(known) && command.queueRead === undefined) {
+    known.connections.set(this.replica, command.connection)
+    if (
+      this.#run.jobs.includes(known) &&
+      (command.queueRead?.isPeek ?? command.queueRead === undefined)
+    ) {
+      known.canWait =
+        command.statement.store === 'mysql' ||
+        (command.queueRead !== undefined && known.idleReply === 'none')
       known.overlaps ||=
         this.polls.some(({ statement }) => isSame(statement)) ||
         actors.some(
@@ -317,7 +329,7 @@ export class Gate {
     if (known?.source !== 'poller' || outline === 'error') return
     known.isBlocking = isBlocking
     known.idleReply ??= isBlocking ? 'none' : outline
-    known.senders.add(this.replica)
+    known.connections.set(this.replica, command.connection)
     if (known.idleReply !== 'none') known.isCountable = false
     const hasChangedRows = reply?.type === 'changed' && reply.count > 0
     if (outline !== known.idleReply) return this.#noteWork(known, hasChangedRows)
@@ -329,7 +341,7 @@ export class Gate {
   /** Takes a poll that has found work, although the search did not deliver it. */
   #noteWork(known: BackgroundStatement, hasChangedRows: boolean): void {
     const { profile } = this.#run.context
-    const wasMiscounted = known.isCountable && profile.jobs.includes(known)
+    const wasMiscounted = known.isCountable && this.#run.jobs.includes(known)
     if (wasMiscounted) known.isCountable = false
     if (wasMiscounted || (hasChangedRows && !known.feedsWorker)) profile.revise()
     known.hasFoundWork = true

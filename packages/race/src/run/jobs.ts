@@ -39,7 +39,7 @@ export class Jobs {
   }
 
   async offers(): Promise<readonly Offer[]> {
-    const { jobs } = this.#run.context.profile
+    const { jobs } = this.#run
     const hasWork = await Promise.all(jobs.map((job) => this.#hasWork(job)))
     this.#busy = jobs.filter((_, index) => hasWork[index])
     await this.#releaseIdle()
@@ -55,7 +55,8 @@ export class Jobs {
     const { profile, settings } = context
     if (this.#run.withheld !== undefined) return false
     for (const known of profile.background.values()) {
-      const { statement, idleReply, stepPoints, isBlocking, feedsWorker } = known
+      const { statement, idleReply, stepPoints, isBlocking } = known
+      const isJob = this.#run.jobs.includes(known)
       const isIgnored = [...statement.reads, ...statement.writes].every(settings.ignore)
       if (idleReply !== 'none' || stepPoints.size > 0 || isBlocking || isIgnored) continue
       if (log.steps.length > 0 && this.#versionOf(known) === 0) continue
@@ -64,10 +65,10 @@ export class Jobs {
       const later = isCleanup ? 0 : ((await this.#backlogOf(known, horizonMs)) ?? 0) - now
       if (log.steps.length === 0) known.initialBacklog = { now, later }
       const { initialBacklog: initial = { now: 0, later: 0 } } = known
-      const isUnseen = feedsWorker
+      const isUnseen = isJob
         ? this.#busy.includes(known) && this.#latestOf(known).length === 0
         : now > initial.now && !known.hasFoundWork && !isScript(statement)
-      if (isUnseen && !feedsWorker && !profile.unfinished.has(statement.shape))
+      if (isUnseen && !isJob && !profile.unfinished.has(statement.shape))
         if (await wakeup.until(() => known.hasFoundWork, settings.settleMs)) return true
       if (isUnseen || later > initial.later) profile.unfinished.add(statement.shape)
     }
@@ -94,9 +95,16 @@ export class Jobs {
     if (repeats > rounds.ordered + this.#run.context.settings.requests.length) return undefined
     const consumers = this.#gates.flatMap((gate, replica): Consumer[] => {
       const isMissed = this.#missed.get(`${replica} ${shape}`) === this.#run.log.steps.length
-      if (isMissed || isAtWork(gate) || !job.senders.has(gate.replica)) return []
+      if (isMissed || isAtWork(gate) || !job.connections.has(gate.replica)) return []
       const deliver = (): Promise<Delivery | undefined> => this.#awaitPoll(job, gate)
-      return [{ identity: {}, replica, state: 'returning', deliver }]
+      const isBlocked = gate.actors.some(({ ready }) =>
+        ready.some(
+          (one) =>
+            one.connection === job.connections.get(gate.replica) &&
+            one.connection.store === 'redis',
+        ),
+      )
+      return [{ identity: {}, replica, state: isBlocked ? 'blocked' : 'returning', deliver }]
     })
     const queue = [...new Set([...reads, ...writes])].join(', ')
     return { id: shape, shape, queue, round: 1, consumers, canRedeliver: false, isVisible: true }

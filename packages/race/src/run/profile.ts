@@ -1,4 +1,5 @@
 import type { Clock } from '@lockstep/process'
+import type { Connection } from '../proxy/connection.ts'
 import type { Replica } from '../service/deployment.ts'
 import type { Statement } from '../statement.ts'
 import { Endings } from './endings.ts'
@@ -11,7 +12,8 @@ export interface BackgroundStatement {
   /** The latest of its shape, and when that came. */
   statement: Statement
   sentAt: number
-  readonly senders: Set<Replica>
+  /** The replicas that send it, each with its latest connection. */
+  readonly connections: Map<Replica, Connection>
   /** The points after which a request sends the same shape, and waits for its reply. */
   readonly stepPoints: Set<string>
   /** The points from which a request has gone on without it after all. */
@@ -24,6 +26,8 @@ export interface BackgroundStatement {
   feedsWorker: boolean
   /** Whether `backlogOf` tells when it finds work. */
   isCountable: boolean
+  /** Whether it can wait at the gate while requests go on. A script cannot, if they share its connection. */
+  canWait: boolean
   /** A process sends it again without waiting for the last round, as with `setInterval`. */
   overlaps: boolean
   /** What it finds in the initial data, at once and only later. */
@@ -113,7 +117,7 @@ export class Profile {
     if (old !== undefined) return old
     const known: BackgroundStatement = {
       sentAt: this.#clock.elapsed(),
-      senders: new Set(),
+      connections: new Map(),
       source,
       statement,
       refutedPoints: new Set(),
@@ -123,6 +127,7 @@ export class Profile {
       hasFoundWork: false,
       feedsWorker: false,
       isCountable: true,
+      canWait: true,
       overlaps: false,
     }
     this.background.set(statement.shape, known)

@@ -24,6 +24,13 @@ export function outlineOf(reply: Reply | undefined): 'none' | 'some' | 'error' {
   }
 }
 
+/** The number of rows or elements in a reply, and otherwise its outline. */
+export function sizeOf(reply: Reply | undefined): number | string {
+  if (reply?.type === 'rows') return reply.count
+  const isList = reply?.type === 'value' && reply.text.startsWith('[')
+  return isList ? reply.text.split(', ').length : outlineOf(reply)
+}
+
 export const noResponse: RaceResponse = { status: 0, body: '' }
 
 /** Whether a client cannot tell if its request took effect. */

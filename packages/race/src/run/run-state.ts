@@ -2,7 +2,7 @@ import type { Settings } from '../file/settings.ts'
 import type { RaceDoubt } from '../result.ts'
 import type { Deployment } from '../service/deployment.ts'
 import type { Actor } from './actor.ts'
-import type { Profile } from './profile.ts'
+import type { BackgroundStatement, Profile } from './profile.ts'
 import type { StepLog } from './step-log.ts'
 import type { TimerWrites } from './timer-writes.ts'
 import type { WaitContext, Wakeup } from './wakeup.ts'
@@ -23,6 +23,8 @@ export interface RunState {
   readonly isSerial: boolean
   /** A queue whose messages are not delivered. */
   readonly withheld?: string | undefined
+  /** Those that were known when it began. */
+  readonly jobs: readonly BackgroundStatement[]
   /** The requests, and then the workers as they appear. */
   readonly actors: Actor[]
   readonly log: StepLog

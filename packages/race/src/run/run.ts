@@ -85,6 +85,7 @@ export class Run {
       context,
       isSerial: options.order !== undefined,
       withheld: options.withheld,
+      jobs: context.profile.jobs,
       actors: [...this.#requests],
       log: new StepLog(),
       wakeup: new Wakeup(context),

@@ -77,7 +77,8 @@ class Replica {
 
   onDone(command) {
     const { statement, reply, connection } = command
-    if (this.listener?.actors?.some(({ open }) => open.includes(command))) this.machine.onStatement()
+    if (this.listener?.actors?.some(({ open }) => open.includes(command)))
+      this.machine.onStatement()
     this.servers.footprint.record(statement, connection)
     if (this.#world.queues.redis.onDone(command)) return
     if (this.listener !== undefined) this.listener.onDone(command)

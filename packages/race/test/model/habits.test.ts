@@ -19,7 +19,12 @@ describe('a request', () => {
     ['a spin lock beside a poller', 'locked', { timer: 'poller' }, nothingFound],
     ['a lock that is ignored after four attempts', 'gives-up', {}, violated],
     ["a poller that sends a request's statement", 'racy', { timer: 'same-poller' }, violated],
-    ['a rare timer whose first round came with the start', 'meets-timer', { timer: 'sweep' }, nothingFound],
+    [
+      'a rare timer whose first round came with the start',
+      'meets-timer',
+      { timer: 'sweep' },
+      nothingFound,
+    ],
     [
       'a rare timer that fires while a response is watched',
       'precedes-timer',
@@ -33,11 +38,21 @@ describe('a request', () => {
     ['a monitor on two replicas', 'synchronized', {}, violated],
     ['a monitor in one process', 'synchronized', { replicas: 1 }, nothingFound],
     ['no monitor in one process', 'racy', { replicas: 1 }, violated],
-    ['one Redis connection for two requests', 'locked', { replicas: 1, bound: 1 }, undecided('shared-connection')],
+    [
+      'one Redis connection for two requests',
+      'locked',
+      { replicas: 1, bound: 1 },
+      undecided('shared-connection'),
+    ],
     ['a lease without a TTL, in a pause', 'lease', { faults: ['pause'] }, violated],
     ['a late write that only a conflict causes', 'compensates-late', {}, violated],
     ['a route that does not exist', 'missing', {}, undecided('never-succeeds')],
-    ['a lock that a crash leaves for ever', 'never-expires', { faults: ['crash'] }, undecided('stuck')],
+    [
+      'a lock that a crash leaves for ever',
+      'never-expires',
+      { faults: ['crash'] },
+      undecided('stuck'),
+    ],
     [
       'a crash that the restart repairs',
       'atomic',
@@ -45,7 +60,12 @@ describe('a request', () => {
       { ...nothingFound, coverage: { repaired: 2 } },
     ],
     ['a retry that buys twice', '', { ...alone('insert'), faults: ['retry'] }, violated],
-    ['a retry that is refused', '', { ...alone('transactional'), faults: ['retry', 'crash'] }, nothingFound],
+    [
+      'a retry that is refused',
+      '',
+      { ...alone('transactional'), faults: ['retry', 'crash'] },
+      nothingFound,
+    ],
     ['one request and no fault', '', alone('racy'), undecided('nothing-to-order')],
     [
       'an invariant on a table that no run writes',
@@ -69,17 +89,27 @@ describe('a request', () => {
     ['poller', 'locked', nothingFound],
     ['idle-poller', 'atomic', nothingFound],
     ['idle-poller', 'racy', violated],
-  ])('slow first requests do not make a step of the %s, beside /%s', async (timer, route, expected) => {
-    const result = await buy(route, { timer }, { slowRequests: 2, thinkMs: 7 })
-    expect(result).toMatchObject(expected)
-    expect(outline(result.finding?.steps ?? []).filter((step) => step.endsWith('select')).length).toBeLessThan(3)
-  })
+  ])(
+    'slow first requests do not make a step of the %s, beside /%s',
+    async (timer, route, expected) => {
+      const result = await buy(route, { timer }, { slowRequests: 2, thinkMs: 7 })
+      expect(result).toMatchObject(expected)
+      expect(
+        outline(result.finding?.steps ?? []).filter((step) => step.endsWith('select')).length,
+      ).toBeLessThan(3)
+    },
+  )
 })
 
 describe('a flag in the process', () => {
   test('is a doubt, and the progress tells of the restarts', async () => {
     const restarts = []
-    const result = await buy('remembers', {}, {}, { onProgress: (now) => restarts.push(now.restarts) })
+    const result = await buy(
+      'remembers',
+      {},
+      {},
+      { onProgress: (now) => restarts.push(now.restarts) },
+    )
     expect(result).toMatchObject(undecided('process-state'))
     expect(restarts.at(-1)).toBe(result.starts - 2)
   })
@@ -98,7 +128,11 @@ describe('a flag in the process', () => {
   })
 
   test('the time limit covers the starts and the serial runs', async () => {
-    const result = await buy('remembers', { restart: true, timeLimitMs: 60_000 }, { startMs: 5_000 })
+    const result = await buy(
+      'remembers',
+      { restart: true, timeLimitMs: 60_000 },
+      { startMs: 5_000 },
+    )
     expect(result).toMatchObject({ doubts: [{ code: 'time-limit' }], coverage: { schedules: 0 } })
     expect(result.elapsedMs).toBeLessThan(66_000)
   })
@@ -132,10 +166,25 @@ describe('a worker', () => {
     ],
     ["a race between a list's consumers", 'list racy', { invariant: atMostOne }, violated],
     ["a list's consumers without a race", 'list atomic', { invariant: atMostOne }, nothingFound],
-    ['a race between the pollers of a list', 'polled-list racy', { invariant: atMostOne }, violated],
+    [
+      'a race between the pollers of a list',
+      'polled-list racy',
+      { invariant: atMostOne },
+      violated,
+    ],
     ['a job that overtakes its row', 'list finish', early, violated],
-    ['a job that follows its row', 'list finish', { requests: two('late'), bound: 1 }, nothingFound],
-    ['one request whose last step hands over its job', 'list finish', { ...early, requests: one('late') }, nothingFound],
+    [
+      'a job that follows its row',
+      'list finish',
+      { requests: two('late'), bound: 1 },
+      nothingFound,
+    ],
+    [
+      'one request whose last step hands over its job',
+      'list finish',
+      { ...early, requests: one('late') },
+      nothingFound,
+    ],
     [
       'a poller on the shared connection',
       'polled-list marked',
@@ -148,8 +197,18 @@ describe('a worker', () => {
       { ...single, requests: one('counted') },
       { ...nothingFound, coverage: { replicas: 2 } },
     ],
-    ['such a worker in a file that fixes the replicas', 'list marked', { ...counted, replicas: 1, bound: 1 }, undecided('shared-connection')],
-    ['a request that waits for its worker', 'list insert', { requests: two('waits'), bound: 0 }, nothingFound],
+    [
+      'such a worker in a file that fixes the replicas',
+      'list marked',
+      { ...counted, replicas: 1, bound: 1 },
+      undecided('shared-connection'),
+    ],
+    [
+      'a request that waits for its worker',
+      'list insert',
+      { requests: two('waits'), bound: 0 },
+      nothingFound,
+    ],
     [
       'the jobs of setup and after',
       'list insert',
@@ -157,10 +216,20 @@ describe('a worker', () => {
       nothingFound,
     ],
     ['a message that is requeued until its row is there', 'broker insist', early, nothingFound],
-    ['a listener that succeeds at its eighth attempt', 'broker fails-often', { invariant: exactly(2), replicas: 1, bound: 0 }, nothingFound],
+    [
+      'a listener that succeeds at its eighth attempt',
+      'broker fails-often',
+      { invariant: exactly(2), replicas: 1, bound: 0 },
+      nothingFound,
+    ],
     ['a message that is requeued for ever', 'broker poison', single, found('endless-requeue')],
     ['a redelivery', 'broker insert', { ...single, faults: ['redeliver'] }, violated],
-    ['a redelivery that is recognized', 'broker once', { ...single, faults: ['redeliver'], replicas: 2 }, nothingFound],
+    [
+      'a redelivery that is recognized',
+      'broker once',
+      { ...single, faults: ['redeliver'], replicas: 2 },
+      nothingFound,
+    ],
     [
       'a crash before the acknowledgement',
       'broker insert',
@@ -185,17 +254,47 @@ describe('a job', () => {
   const seldom = { periodMs: 30_000, firstMs: 0 }
 
   test.each([
-    ['a row that two pollers take', 'outbox insert', { requests: one('send'), replicas: 2, job: { claims: false } }, violated],
-    ['a row that one poller claims', 'outbox insert', { requests: one('send'), replicas: 2 }, nothingFound],
+    [
+      'a row that two pollers take',
+      'outbox insert',
+      { requests: one('send'), replicas: 2, job: { claims: false } },
+      violated,
+    ],
+    [
+      'a row that one poller claims',
+      'outbox insert',
+      { requests: one('send'), replicas: 2 },
+      nothingFound,
+    ],
     ['a race behind an outbox', 'outbox racy', {}, violated],
     ['a race behind a short delay', 'outbox racy', { job: { delayMs: 500 } }, violated],
     ['a race behind a sorted set', 'sorted-set racy', {}, violated],
     ['a sorted set without a race', 'sorted-set atomic', {}, nothingFound],
-    ['a row that is due in half an hour', 'outbox racy', { job: { delayMs: halfHourMs } }, undecided('pending-work')],
-    ['a member that is due in half an hour', 'sorted-set racy', { job: { delayMs: halfHourMs } }, undecided('pending-work')],
+    [
+      'a row that is due in half an hour',
+      'outbox racy',
+      { job: { delayMs: halfHourMs } },
+      undecided('pending-work'),
+    ],
+    [
+      'a member that is due in half an hour',
+      'sorted-set racy',
+      { job: { delayMs: halfHourMs } },
+      undecided('pending-work'),
+    ],
     ['a relay that runs seldom', 'outbox racy', { job: seldom }, undecided('pending-work')],
-    ['a list that is polled seldom', 'polled-list racy', { job: seldom }, undecided('pending-work')],
-    ['a relay that has never run', 'outbox racy', { job: { periodMs: 600_000 } }, undecided('invariant-unreached')],
+    [
+      'a list that is polled seldom',
+      'polled-list racy',
+      { job: seldom },
+      undecided('pending-work'),
+    ],
+    [
+      'a relay that has never run',
+      'outbox racy',
+      { job: { periodMs: 600_000 } },
+      undecided('invariant-unreached'),
+    ],
     [
       'a slow relay whose table is ignored',
       'outbox finish',
@@ -209,13 +308,25 @@ describe('a job', () => {
 
 describe('a saved plan', () => {
   const shape = 'select stock from item'
-  const preemption = (actor) => ({ after: { actor, shape, occurrence: 1 }, actor: actor + 1, shape })
-  const feeding = { after: { actor: 0, shape: 'LPUSH jobs', occurrence: 1 }, actor: 2, shape: 'LPUSH checked' }
+  const preemption = (actor) => ({
+    after: { actor, shape, occurrence: 1 },
+    actor: actor + 1,
+    shape,
+  })
+  const feeding = {
+    after: { actor: 0, shape: 'LPUSH jobs', occurrence: 1 },
+    actor: 2,
+    shape: 'LPUSH checked',
+  }
   const claim = 'delete from outbox where buyer = ?'
 
   test.each([
     ['0.4, which has no deliveries', { worker: 'list racy' }, [preemption(2)]],
-    ['0.4, in which a worker feeds another queue', { worker: 'two-lists racy' }, [feeding, preemption(3)]],
+    [
+      '0.4, in which a worker feeds another queue',
+      { worker: 'two-lists racy' },
+      [feeding, preemption(3)],
+    ],
     [
       '0.5, which has no polls',
       { worker: 'outbox racy', job: { claims: false } },

@@ -93,7 +93,8 @@ const worksOf = (memory) => ({
   watchdog(buyer) {
     let isOver = false
     function* renew() {
-      for (yield* sleep(60); !isOver; yield* sleep(60)) yield* spawn(redis('PEXPIRE', 'lock', 50_000))
+      for (yield* sleep(60); !isOver; yield* sleep(60))
+        yield* spawn(redis('PEXPIRE', 'lock', 50_000))
     }
     function* work() {
       yield* spawn(renew())
@@ -111,7 +112,8 @@ const worksOf = (memory) => ({
   },
   *lease(buyer) {
     const time = yield* now()
-    if ((yield* sql(`update lease set until = ${time + 2_500} where until < ${time}`)) === 0) return false
+    if ((yield* sql(`update lease set until = ${time + 2_500} where until < ${time}`)) === 0)
+      return false
     const result = yield* racy(buyer)
     yield* sql(`update lease set until = 0 where until = ${time + 2_500}`)
     return result
@@ -146,7 +148,9 @@ const worksOf = (memory) => ({
     return (yield* redis('SET', `seen:${buyer}`, 1, 'NX')) !== null && (yield* insert(buyer))
   },
   *once(buyer) {
-    return (yield* sql(`insert ignore into handled values ('${buyer}')`)) > 0 && (yield* insert(buyer))
+    return (
+      (yield* sql(`insert ignore into handled values ('${buyer}')`)) > 0 && (yield* insert(buyer))
+    )
   },
   *insist(buyer) {
     if (!(yield* finish(buyer))) throw new Error('not yet')

@@ -81,7 +81,11 @@ export class Process {
       const batch = style === 'batch' && handle(...messages.map(({ body }) => body))
       return messages.map((message) => {
         const begin = style === 'plain' ? turn : Promise.resolve()
-        const delivery = this.#settle(consumer, message, batch || begin.then(() => handle(message.body)))
+        const delivery = this.#settle(
+          consumer,
+          message,
+          batch || begin.then(() => handle(message.body)),
+        )
         turn = delivery.settled
         return delivery
       })

@@ -212,16 +212,27 @@ const sometimes = (arbitrary, freq = 2) => fc.option(arbitrary, { nil: undefined
 const plain = (model) => fc.record(model, { noNullPrototype: true })
 const write = fc.constantFrom('blind', 'conditional')
 
+/** A thread pool or a batch behind a broker is a doubt even if it is correct, and an outbox takes the most time. */
+const carrierWeights = {
+  request: 24,
+  thread: 4,
+  list: 4,
+  'polled-list': 2,
+  broker: 6,
+  'single-consumer': 2,
+  'thread-pool': 1,
+  'batch-listener': 1,
+  'batch-job': 1,
+  outbox: 2,
+  'unclaimed-outbox': 1,
+  'outbox-to-broker': 1,
+}
+
 export const designs = fc.oneof(
   {
     weight: 5,
     arbitrary: plain({
-      carrier: weighted([
-        ['request', 10],
-        ...Object.keys(carriersOf(undefined, {}))
-          .slice(1)
-          .map((name) => [name, 1]),
-      ]),
+      carrier: weighted(Object.entries(carrierWeights)),
       guard: fc.constantFrom('none', 'try-lock', 'spin-lock', 'row-lock'),
       scope: fc.constantFrom('none', 'within', 'around'),
       write,

@@ -16,16 +16,22 @@ export function truthOf(design, { hasInvariant = true }) {
     bruteForce(shopOf(design), bound + 1),
   )
   if (broken <= bound) return 'racy'
-  return Math.min(broken, failed, hasInvariant ? Infinity : notSerial) === Infinity ? 'correct' : 'neither'
+  return Math.min(broken, failed, hasInvariant ? Infinity : notSerial) === Infinity
+    ? 'correct'
+    : 'neither'
 }
 
 /** Searches a service, holds the verdict against the truth, and resolves with both. */
 export async function expectSound(design, surroundings, machine) {
   const truth = truthOf(design, surroundings)
-  const { verdict, doubts, finding, elapsedMs } = await searchModel(shopOf(design, surroundings), machine)
+  const { verdict, doubts, finding, elapsedMs } = await searchModel(
+    shopOf(design, surroundings),
+    machine,
+  )
   expect([truth, verdict]).not.toEqual(['racy', 'nothing-found'])
   expect([truth, verdict]).not.toEqual(['correct', 'violated'])
   // A failure that was found in time is replayed to the end.
-  if (finding === undefined) expect(elapsedMs).toBeLessThan(timeLimitMs + cleanupMs + (machine.stall?.ms ?? 0))
+  if (finding === undefined)
+    expect(elapsedMs).toBeLessThan(timeLimitMs + cleanupMs + (machine.stall?.ms ?? 0))
   return { truth, verdict, codes: doubts.map(({ code }) => code) }
 }

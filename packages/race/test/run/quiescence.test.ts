@@ -19,8 +19,13 @@ function polling(shapes) {
     if (now % 100 === 0) poll(statements[(now / 100) % statements.length], 1)
   }
   const run = {
-    context: { clock, profile, settings: { requestTimeoutMs: 15_000, settleMs: 1_000 } },
+    context: {
+      clock,
+      profile,
+      settings: { requestTimeoutMs: 15_000, settleMs: 1_000, otherPorts: [443] },
+    },
     actors: [],
+    jobs: [],
     log: new StepLog(),
     wakeup: { count: 0, notify() {}, next },
     progressAt: 0,

@@ -8,6 +8,8 @@ export interface QueueRead {
   readonly group: Buffer | undefined
   /** How long Redis would wait for a message: 0 for a poll, and at most infinity. */
   readonly waitMs: number
+  /** It reads a range, and leaves the messages where they are. */
+  readonly isPeek?: true
   /** What Redis replies if there is none. It is asked when the reply is due, since a `HELLO` may be ahead. */
   readonly emptyReply: () => string
 }
@@ -18,18 +20,30 @@ export interface RedisSession {
   readonly isResp3: () => boolean
 }
 
+const peek = /^(z(rev)?range(byscore)?|lrange|smembers)$/
+
 type Source = Pick<QueueRead, 'keys' | 'waitMs'> & { readonly group?: Buffer | undefined }
 
 /** Undefined for any other command, and for one whose arguments Redis is going to refuse. */
 export function queueReadOf(command: RedisCommand, session: RedisSession): QueueRead | undefined {
+  const { name = '', args } = command
+  const { database } = session
+  if (peek.test(name))
+    return {
+      database,
+      keys: args.slice(0, 1),
+      group: undefined,
+      waitMs: 0,
+      isPeek: true,
+      emptyReply: () => '*0\r\n',
+    }
   const source = sourceOf(command)
   if (source === undefined || source.keys.length === 0 || !(source.waitMs >= 0)) return undefined
-  const { name = '', args } = command
   const isSingle = /^(lmove|rpoplpush)$/.test(name) || (/^[lr]pop$/.test(name) && args.length === 1)
   return {
     group: undefined,
     ...source,
-    database: session.database,
+    database,
     emptyReply: () => (session.isResp3() ? '_\r\n' : isSingle ? '$-1\r\n' : '*-1\r\n'),
   }
 }
