@@ -14,11 +14,11 @@ export interface RaceSource {
   readonly proxyOf?: string
 }
 
-/** The background statement by which a worker got its job. It is no step, since polls pass in no fixed order. */
+/** The statement by which a timer found its work. */
 export interface Poll {
   readonly statement: Statement
   readonly reply: Reply
-  /** The number of steps before its reply. */
+  /** The number of steps before it. */
   readonly after: number
 }
 
@@ -38,7 +38,7 @@ export interface StepEvidence {
   readonly sentAfter?: number
   /** On the step with which a worker gets a message from a queue, or in which a message expires. */
   readonly isDelivery?: true
-  /** On the first statement of a worker that found its job by itself. */
+  /** On the first statement of a job's worker, which is that poll. */
   readonly poll?: Poll
   /** On a read of a table or key that another actor writes. */
   readonly serialReplies?: readonly SerialReply[]

@@ -9,6 +9,8 @@ export interface Texts {
   readonly phases: Readonly<Record<RaceProgress['phase'], string>>
   readonly building: string
   readonly counts: (schedules: number, queued: number) => string
+  readonly serialRuns: (runs: number) => string
+  readonly restarts: (restarts: number) => string
   readonly interrupted: string
   readonly waiting: (step: number) => string
   readonly replica: (name: string, pid: number) => string
@@ -48,6 +50,8 @@ export const texts: Readonly<Record<Language, Texts>> = {
     },
     building: 'Building the service',
     counts: (schedules, queued) => `${counted(schedules, 'schedule')} done, ${queued} queued`,
+    serialRuns: (runs) => `run ${runs}`,
+    restarts: (restarts) => `${counted(restarts, 'restart')} of a replica`,
     interrupted: 'Stopping the service and the servers.',
     waiting: (step) => `The replay waits before step ${step}.`,
     replica: (name, pid) => `The replica of ${name} was started as process ${pid}.`,
@@ -101,6 +105,8 @@ export const texts: Readonly<Record<Language, Texts>> = {
     },
     building: '正在构建服务',
     counts: (schedules, queued) => `已执行 ${schedules} 个调度，还有 ${queued} 个在排队`,
+    serialRuns: (runs) => `第 ${runs} 次`,
+    restarts: (restarts) => `副本已重启 ${restarts} 次`,
     interrupted: '正在停止服务和数据库。',
     waiting: (step) => `重放已在第 ${step} 步之前暂停。`,
     replica: (name, pid) => `${name} 所在副本启动时的进程号是 ${pid}。`,

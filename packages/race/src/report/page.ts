@@ -65,7 +65,7 @@ ${row.rows.map(step)}</details>\n`
 
 function step(row: StepRow): Markup {
   const { number, actor, type, text, reply, serial, source, isMarked } = row
-  return html`<div class="row"${number === undefined ? '' : html` id="step-${number}"`}><span class="number">${number ?? ''}</span>${bars(row)}
+  return html`<div class="row" id="step-${number}"><span class="number">${number}</span>${bars(row)}
 <div class="cell ${type}${isMarked ? ' marked' : ''}" style="${placed(actor)}"><b>${actorName(actor)}</b>
 <span class="text">${text}</span>${reply && html`<span class="reply">${reply}</span>`}
 ${serial && html`<span class="serial">${serial}</span>`}${source.map((line) => html`<span class="source">${line}</span>`)}</div></div>\n`

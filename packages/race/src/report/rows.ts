@@ -3,17 +3,16 @@ import { clippedToFit } from '@lockstep/process/internal'
 import { oneLine, valueLengthMax } from '../proxy/text.ts'
 import type { RaceFinding, RaceStep } from '../result.ts'
 import { type Access, accessesOf, conflictingIn, isQuery, pairedMax } from './accesses.ts'
-import { replyText } from './reply-text.ts'
 import { type StatementText, statementText } from './statement-text.ts'
 import type { Words } from './words/words.ts'
 
 /** What goes on in an actor's column beside a row. */
 export type Span = 'transaction' | 'wait' | undefined
 
-/** One step of a schedule, or the poll that gave a worker its job. */
+/** One step of a schedule. */
 export interface StepRow extends StatementText {
-  /** From 1, as a breakpoint counts. A poll has none. */
-  readonly number: number | undefined
+  /** From 1, as a breakpoint counts. */
+  readonly number: number
   readonly actor: number
   readonly type: 'statement' | 'response' | 'event'
   readonly text: string
@@ -53,33 +52,22 @@ export function rowsOf(
   const texts = new Map(
     accesses.map((one) => [one.number, statementText(one, writes, isMarked(one), words)]),
   )
-  const polls = accesses.flatMap((one) => (one.poll ? [{ ...one.poll, first: one }] : []))
-  const rows = finding.steps.flatMap((step, index): readonly StepRow[] => [
-    ...polls
-      .filter(({ after }) => after === index)
-      .map(
-        ({ statement, reply, first }): StepRow => ({
-          ...noText,
-          number: undefined,
-          actor: first.actor,
-          type: 'statement',
-          text: oneLine(words.poll(statement.text)),
-          reply: oneLine(replyText(reply, words)),
-          isMarked: isMarked(first),
-          spans: spans[index]?.map((span, actor) => spans[index - 1]?.[actor] && span) ?? [],
-        }),
-      ),
-    {
+  const rows = finding.steps.map(
+    (step, index): StepRow => ({
       ...(texts.get(index + 1) ?? noText),
       number: index + 1,
       actor: step.actor,
       type: step.type === 'statement' || step.type === 'response' ? step.type : 'event',
-      text: oneLine(textOf(step, words)),
+      text: oneLine(isPoll(step) ? words.poll(textOf(step, words)) : textOf(step, words)),
       isMarked: marked.includes(index + 1),
       spans: spans[index] ?? [],
-    },
-  ])
+    }),
+  )
   return folded(rows, irrelevantIn(accesses, finding, marked), words)
+}
+
+function isPoll(step: RaceStep): boolean {
+  return step.type === 'statement' && step.poll?.statement.text === step.statement.text
 }
 
 function spansOf(accesses: readonly Access[], stepCount: number, actorCount: number): Span[][] {

@@ -140,7 +140,7 @@ function abridged(text: string): string {
 }
 
 function numberOf(row: Row): string {
-  return row.type === 'fold' ? row.numbers : `${row.number ?? ''}`
+  return row.type === 'fold' ? row.numbers : `${row.number}`
 }
 
 function signOf(span: Span): string {

@@ -150,7 +150,7 @@ export class Gate {
   #sort(command: Command): void {
     const { statement, connection } = command
     const { profile } = this.#run.context
-    profile.hasSubscribed ||= isSubscription(statement)
+    if (isSubscription(statement)) profile.subscriptions.add(statement.shape)
     if (profile.isUnheld(statement)) return command.release()
     const answering = this.actors.find(({ job }) => job?.connection === connection)
     if (answering !== undefined) return this.#assign(command, answering)
@@ -311,7 +311,7 @@ export class Gate {
     actor.complete(command)
     for (const twin of this.#twins.get(command) ?? []) twin.release()
     this.activeAt = actor.activeAt
-    this.#run.log.complete(command)
+    this.#run.log.complete(command, command === actor.job?.poll)
     if (isScriptMissing(command) || actor.cycles.record(statement, reply, actor.activeAt)) return
     this.#run.progressAt = actor.activeAt
     for (const other of this.#run.actors)

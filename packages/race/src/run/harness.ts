@@ -108,7 +108,7 @@ export class Harness implements RunContext {
       // A heartbeat changes a row too, but writes a time.
       const isSeed = reply?.type === 'changed' && reply.count > 0 && !hasTime(statement)
       if (!isSeed) profile.ofStartup.add(statement.shape)
-      profile.hasSubscribed ||= isSubscription(statement)
+      if (isSubscription(statement)) profile.subscriptions.add(statement.shape)
       // A job may run too seldom for the idle service to show it, but its first round comes with the start.
       if (outlineOf(reply) === 'none' && isJobsQuery(statement))
         profile.recordBackground(statement, 'poller').idleReply ??= 'none'
@@ -296,6 +296,7 @@ export class Harness implements RunContext {
       await this.#drain()
     })
     this.#initial = await deployment.stores.snapshot()
+    this.profile.keysOfSetup = new Set(await deployment.stores.expiring(settings.expireMs))
     this.#setupSpan = { from, to: this.clock.wall() }
     this.#setUpPids = pids
   }

@@ -34,11 +34,14 @@ export class Injector {
 
   /** Whether a key can end that is more than a leftover of `setup`, such as the counter of a login. */
   async canNoticeExpiry(): Promise<boolean> {
-    const { deployment, settings, profile } = this.#run.context
-    const { footprint } = deployment.stores
-    const mayNoticeAny = profile.hasSubscribed || settings.after.length > 0
+    const { settings, profile } = this.#run.context
+    const hearsOfKeys = [...profile.subscriptions].some((shape) => shape.includes('__key'))
     return (await this.expiring()).some(
-      (key) => mayNoticeAny || profile.isUsed(key) || footprint.isWritten('redis', key),
+      (key) =>
+        !profile.keysOfSetup.has(key) ||
+        profile.isUsed(key) ||
+        hearsOfKeys ||
+        settings.after.length > 0,
     )
   }
 

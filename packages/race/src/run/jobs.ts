@@ -120,8 +120,10 @@ export class Jobs {
       const command = gate.polls.find(({ statement }) => statement.shape === shape)
       if (command === undefined) await wakeup.next(deadline - context.clock.elapsed())
       else if (command.connection.queue[0] !== command) break
-      else if (await this.#isEarly(command, job)) await this.#pass([command])
-      else {
+      else if (await this.#isEarly(command, job)) {
+        command.queueRead?.answerEmpty()
+        await this.#pass([command])
+      } else {
         this.#rounds.push({ command, gate, version: this.#versionOf(job) })
         return { statement: command.statement, poll: command, settled: undefined }
       }
@@ -131,14 +133,18 @@ export class Jobs {
     return undefined
   }
 
-  async #isEarly({ statement }: Command, job: BackgroundStatement): Promise<boolean> {
-    const time = { ageMs: 0, aheadMs: 0 }
-    return job.isCountable && (await backlogOf(statement, time, this.#run.context)) === 0
+  /** A range of Redis can get an empty reply. So it is early as soon as it would miss something. */
+  async #isEarly({ statement, queueRead }: Command, job: BackgroundStatement): Promise<boolean> {
+    if (!job.isCountable) return false
+    const found = await backlogOf(statement, { ageMs: 0, aheadMs: 0 }, this.#run.context)
+    return found === 0 || (queueRead !== undefined && found !== (await this.#backlogOf(job, 0)))
   }
 
   /** Jobs may share a thread, as in Spring, so a poll that will find nothing must not wait. */
   #releaseIdle(): Promise<void> {
-    const isIdle = ({ statement }: Command): boolean =>
+    // One that is queued behind a step would see that step's data.
+    const isIdle = ({ statement, connection }: Command): boolean =>
+      connection.queue[0]?.statement === statement &&
       this.#busy.every((job) => job.statement.shape !== statement.shape)
     return this.#pass(
       this.#gates.flatMap(({ mode, polls }) => (mode === 'ordering' ? polls.filter(isIdle) : [])),

@@ -70,8 +70,10 @@ export class Profile {
   tailMs = 0
   hasParallelStatements = false
   hasWorkers = false
-  /** Whether the service has subscribed to a channel of Redis, where a request can wait unseen. */
-  hasSubscribed = false
+  /** The shapes of the service's subscriptions to channels of Redis, where a request can wait unseen. */
+  readonly subscriptions: Set<string> = new Set()
+  /** The keys with a TTL that `setup` has left. */
+  keysOfSetup: ReadonlySet<string> = new Set()
   /**
    * Set while an old plan is replayed: in 0.5 a job's poll was no step, and in 0.4 no delivery was. There, a worker that fed another queue passed its
    * number on if the next worker ran in the same process, and a plan does not say whether it did.

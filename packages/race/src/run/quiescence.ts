@@ -172,7 +172,7 @@ export class Quiescence {
     if (gate.mode === 'paused' || settings.otherPorts.length > 0) return true
     if (isKnown) return profile.thinkTimes.wasSilent(actor.point) && profile.hasWorkers
     return (
-      profile.hasSubscribed ||
+      profile.subscriptions.size > 0 ||
       (actor.role === 'request' && actors.some(({ role }) => role === 'worker'))
     )
   }

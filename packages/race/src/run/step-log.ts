@@ -66,7 +66,8 @@ export class StepLog {
     this.#waited.add(command)
   }
 
-  complete(command: Command): void {
+  /** With `isPoll`, the command has found a job's work. */
+  complete(command: Command, isPoll: boolean): void {
     const index = this.#indexes.get(command) ?? -1
     const step = this.#steps[index]
     if (step?.type !== 'statement') return
@@ -78,7 +79,9 @@ export class StepLog {
     else this.#transactions.delete(connection)
     const last = this.#steps.findLastIndex(({ type }) => type !== 'response')
     const waitedUntil = this.#waited.has(command) && last > index ? last : undefined
-    this.#steps[index] = { ...step, reply: command.reply ?? step.reply, transaction, waitedUntil }
+    const { reply = step.reply } = command
+    const poll = isPoll && { poll: { statement, reply, after: index } }
+    this.#steps[index] = { ...step, reply, transaction, waitedUntil, ...poll }
   }
 }
 

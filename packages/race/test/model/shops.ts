@@ -292,10 +292,3 @@ export const machines = plain({
     [2, 1],
   ]),
 })
-
-export const stallsUpTo = (ms) =>
-  plain({
-    party: fc.constantFrom('service', 'servers', 'machine'),
-    at: fc.integer({ min: 1, max: 200 }),
-    ms: fc.integer({ min: 1, max: ms }),
-  })

@@ -1,37 +1,58 @@
-/** The properties of a verdict. Each takes a design, its surroundings and a machine. */
+/** The properties of a verdict. */
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import { bruteForce } from './brute-force.ts'
 import { searchModel } from './deployment.ts'
-import { shopOf } from './shops.ts'
+import { designs, shopOf, surroundings } from './shops.ts'
 
-const bound = 2
-const timeLimitMs = 300_000
-/** A run that the limit ends must still be cleaned up. */
-const cleanupMs = 3_000
+/** The defaults of a race file. */
+const { bound, timeLimitMs, requestTimeoutMs, settleMs } = {
+  bound: 2,
+  timeLimitMs: 300_000,
+  requestTimeoutMs: 15_000,
+  settleMs: 2_000,
+}
 const costs = new Map()
 
-/** A race that needs one preemption more than the bound makes a service neither `racy` nor `correct`. */
-export function truthOf(design, { hasInvariant = true }) {
-  const { broken, failed, notSerial } = costs.getOrInsertComputed(JSON.stringify(design), () =>
-    bruteForce(shopOf(design), bound + 1),
+/** A service is `neither` if its requests fail, or its responses differ from those of the serial orders. */
+function truthOf(design, { hasInvariant = true }, costMax) {
+  const { broken, failed, notSerial } = costs.getOrInsertComputed(
+    JSON.stringify([design, costMax]),
+    () => bruteForce(shopOf(design), costMax),
   )
-  if (broken <= bound) return 'racy'
-  return Math.min(broken, failed, hasInvariant ? Infinity : notSerial) === Infinity
-    ? 'correct'
-    : 'neither'
+  if (broken < Infinity) return 'racy'
+  return Math.min(failed, hasInvariant ? Infinity : notSerial) === Infinity ? 'correct' : 'neither'
 }
 
-/** Searches a service, holds the verdict against the truth, and resolves with both. */
-export async function expectSound(design, surroundings, machine) {
-  const truth = truthOf(design, surroundings)
-  const { verdict, doubts, finding, elapsedMs } = await searchModel(
-    shopOf(design, surroundings),
-    machine,
-  )
-  expect([truth, verdict]).not.toEqual(['racy', 'nothing-found'])
-  expect([truth, verdict]).not.toEqual(['correct', 'violated'])
+/** Searches a service, holds the verdict against brute force, and resolves with both. */
+export async function expectSoundVerdict(design, around, machine) {
+  const { verdict, finding, elapsedMs } = await searchModel(shopOf(design, around), machine)
+  let truth = truthOf(design, around, bound)
+  // The search makes some switches for free that brute force counts.
+  if (truth === 'correct' && verdict === 'violated') truth = truthOf(design, around, 2 * bound)
+  expect({ truth, verdict }).not.toEqual({ truth: 'racy', verdict: 'nothing-found' })
+  expect({ truth, verdict }).not.toEqual({ truth: 'correct', verdict: 'violated' })
   // A failure that was found in time is replayed to the end.
   if (finding === undefined)
-    expect(elapsedMs).toBeLessThan(timeLimitMs + cleanupMs + (machine.stall?.ms ?? 0))
-  return { truth, verdict, codes: doubts.map(({ code }) => code) }
+    expect(elapsedMs).toBeLessThan(timeLimitMs + settleMs + (machine.stall?.ms ?? 0))
+  return { truth, verdict, elapsedMs }
+}
+
+/** A request or a listener may take `requestTimeoutMs`. Work for which nobody waits has only `settleMs`. */
+export const stalled = fc.tuple(designs, surroundings).chain(([design, around]) => {
+  const isAwaited =
+    !/thread$|polled|outbox|job/.test(design.carrier) && !/set|table/.test(design.delay)
+  const stall = fc.record({
+    party: fc.constantFrom('service', 'servers', 'machine'),
+    at: fc.integer({ min: 1, max: 200 }),
+    ms: fc.integer({ min: 1, max: isAwaited ? requestTimeoutMs - 4_000 : settleMs - 500 }),
+  })
+  return stall.map((one) => ({ design, around, stall: one }))
+})
+
+export async function expectStallIsHarmless({ design, around, stall }, machine) {
+  const calm = await expectSoundVerdict(design, around, machine)
+  const { verdict, elapsedMs } = await expectSoundVerdict(design, around, { ...machine, stall })
+  // Time that is lost can be missing at the end.
+  if (Math.max(elapsedMs, calm.elapsedMs) < timeLimitMs) expect(verdict).toBe(calm.verdict)
 }

@@ -1,7 +1,8 @@
 import { hasServer } from '@lockstep/servers'
 import { describe, expect, test } from 'vitest'
 import { raceReport } from '../../src/index.ts'
-import { book, nothingFound, outline, undecided, violated } from './booking.ts'
+import { nothingFound, outline, undecided, violated } from '../outcomes.ts'
+import { book } from './booking.ts'
 
 const hasServers = hasServer('mariadb') && hasServer('redis')
 

@@ -1,7 +1,7 @@
 import { hasServer } from '@lockstep/servers'
 import { describe, expect, test } from 'vitest'
 import { race } from '../../../src/race.ts'
-import { nothingFound, undecided, violated } from '../booking.ts'
+import { nothingFound, undecided, violated } from '../../outcomes.ts'
 
 const post = (body) => ({ request: 'POST /', body })
 const reads = Array.from({ length: 12 }, (_, id) => `select id from setting where id = ${id + 2}`)

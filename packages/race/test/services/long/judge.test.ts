@@ -1,7 +1,7 @@
 import { hasServer } from '@lockstep/servers'
 import { describe, expect, test } from 'vitest'
 import { race } from '../../../src/index.ts'
-import { nothingFound, undecided } from '../booking.ts'
+import { nothingFound, undecided } from '../../outcomes.ts'
 
 const found = (type, ...differences) => ({
   verdict: 'violated',

@@ -2,7 +2,7 @@ import { hasServer } from '@lockstep/servers'
 import { connect } from 'amqplib'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { raceReport } from '../../../src/index.ts'
-import { nothingFound, outline, undecided, violated } from '../booking.ts'
+import { nothingFound, outline, undecided, violated } from '../../outcomes.ts'
 import {
   allDone,
   atMostOne,

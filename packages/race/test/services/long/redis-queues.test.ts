@@ -1,7 +1,7 @@
 import { hasServer } from '@lockstep/servers'
 import { describe, expect, test } from 'vitest'
 import { raceReport } from '../../../src/index.ts'
-import { nothingFound, outline, undecided, violated } from '../booking.ts'
+import { nothingFound, outline, undecided, violated } from '../../outcomes.ts'
 import { allDone, atMostOne, exactly, one, searchQueue, two } from '../queue.ts'
 
 const redeliver = { requests: one('send'), invariant: exactly(1), faults: ['redeliver'] }

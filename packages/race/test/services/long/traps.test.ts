@@ -2,7 +2,8 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { hasServer } from '@lockstep/servers'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { book, nothingFound, outline, undecided, violated } from '../booking.ts'
+import { nothingFound, outline, undecided, violated } from '../../outcomes.ts'
+import { book } from '../booking.ts'
 
 const onceEach = 'select count(*) = count(distinct guest) from bookings'
 const alone = (route) => ({ requests: [`POST /${route}/1`], invariant: onceEach })

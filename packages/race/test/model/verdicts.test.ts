@@ -1,0 +1,57 @@
+import * as fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { searchModel } from './deployment.ts'
+import { designs, machines, shopOf, surroundings } from './shops.ts'
+import { expectSoundVerdict, expectStallIsHarmless, stalled } from './verdicts.ts'
+
+// `verdicts.slow.test.ts` has more of each.
+test('a service with a race is never cleared, a correct one is never accused, and each search ends in time', () =>
+  fc.assert(
+    fc.asyncProperty(
+      designs,
+      surroundings,
+      machines,
+      async (...shop) => void (await expectSoundVerdict(...shop)),
+    ),
+    {
+      numRuns: 20,
+      seed: 1,
+    },
+  ))
+
+test('a stall that is shorter than the timeouts changes no verdict', () =>
+  fc.assert(fc.asyncProperty(stalled, machines, expectStallIsHarmless), { numRuns: 8, seed: 1 }))
+
+test.each([
+  ['a job that checks the stock once for two rows', { carrier: 'batch-job' }, 'violated'],
+  ['a listener that does so', { carrier: 'batch-listener' }, 'undecided'],
+  [
+    'a thread pool behind a single consumer',
+    { carrier: 'thread-pool', guard: 'none' },
+    'undecided',
+  ],
+  [
+    'a single consumer that prefetches',
+    { carrier: 'single-consumer', guard: 'none' },
+    'nothing-found',
+  ],
+])('%s', async (_, design, verdict) => {
+  const shop = { guard: 'row-lock', scope: 'within', write: 'blind', ...design }
+  expect(await expectSoundVerdict(shop, { prefetch: 10 }, {})).toMatchObject({ verdict })
+})
+
+test("a timeout that follows the manual's advice is cleared, also beside the key of a login", async () => {
+  const design = { delay: 'message', second: 'order', write: 'conditional', expires: true }
+  const shop = shopOf(design, { hasInvariant: false, hasLogin: true })
+  expect(await searchModel(shop)).toMatchObject({ verdict: 'nothing-found' })
+  const three = ['POST /order/1', 'POST /order/2', 'POST /order/3']
+  const wider = { ...shop, file: { ...shop.file, requests: three, bound: 0 } }
+  expect(await searchModel(wider)).toMatchObject({ verdict: 'nothing-found' })
+})
+
+test('reads of a table that nobody writes add no schedule, also beside a worker', async () => {
+  const design = { carrier: 'list', guard: 'none', scope: 'none', write: 'conditional' }
+  const schedulesOf = async (filterReads) =>
+    (await searchModel(shopOf(design, { filterReads }))).coverage.schedules
+  expect(await schedulesOf(6)).toBe(await schedulesOf(1))
+})
