@@ -13,12 +13,11 @@ export function expiriesOf(
   const withKeys = order.filter(
     (_, at) => kinds.keys && at > 0 && prefixes[at]?.ttls.values().some((ttl) => ttl !== 'long'),
   )
-  const counts = prefixes.map((one) => one?.steps.filter(isMessageExpiry).length ?? 0)
-  // The lengths of the prefixes that add a message, after -1 for no message.
-  const lengths = [
-    -1,
-    ...counts.keys().filter((at) => kinds.messages && counts[at] !== (counts[at - 1] ?? 0)),
-  ]
+  const withMessages = order
+    .keys()
+    .filter((at) => kinds.messages && prefixes[at]?.steps.some(isMessageExpiry))
+  // -1 stands for no message.
+  const lengths = [-1, ...withMessages]
   let sequences: readonly (readonly number[])[] = [[]]
   for (const at of order.keys())
     sequences = sequences.flatMap((head) =>

@@ -7,7 +7,8 @@ import type { RunContext } from './run-state.ts'
 import { isTime, msOf, shiftedBy, withoutTimes } from './times.ts'
 
 const afterCondition = words('group having window order limit for lock into ;')
-const collectionRead = /^([LRS]POP|LMOVE|RPOPLPUSH|[LZ]RANGE|ZREVRANGE|ZPOP|SMEMBERS|HGETALL|EVAL)/
+export const collectionRead: RegExp =
+  /^([LRS]POP|LMOVE|RPOPLPUSH|[LZ]RANGE|ZREVRANGE|ZPOP|SMEMBERS|HGETALL|EVAL)/
 const clockCall =
   /\b(now|sysdate|(current_|utc_|local)timestamp)\b( ?\( ?\d? ?\))?|\bunix_timestamp ?\( ?\)/gi
 
@@ -45,14 +46,6 @@ export function hasTime({ text }: Statement): boolean {
 
 export function isScript({ shape }: Statement): boolean {
   return shape.startsWith('EVAL')
-}
-
-/** Whether a statement that a start sent, and that found nothing, looks for work. A lookup by id fills a cache instead. */
-export function isJobsQuery({ store, shape }: Statement): boolean {
-  if (store === 'redis') return collectionRead.test(shape)
-  return (
-    /^(select|update|delete) .*\b(where|limit) /.test(shape) && !/id`? (= \?|in \()/.test(shape)
-  )
 }
 
 /** Counts the rows that the condition of a `SELECT`, an `UPDATE` or a `DELETE` matches. */

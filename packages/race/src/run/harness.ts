@@ -1,19 +1,16 @@
 import type { InterruptibleClock } from '@lockstep/process'
-import { Deadline } from '@lockstep/process/async'
 import type { RaceResponse, Settings } from '../file/settings.ts'
 import type { Span, Timing } from './times.ts'
 import type { Eligibility } from '../queues/queues.ts'
 import type { RaceDoubt } from '../result.ts'
 import type { Deployment } from '../service/deployment.ts'
 import type { Contents, Snapshot } from '../stores/stores.ts'
-import { isSubscription } from './actor.ts'
-import { hasTime, isJobsQuery } from './backlog.ts'
 import { isInInvariant, isLateWrite, learnFromLate } from './late-writes.ts'
 import { absentConsumers, missingListeners, stoppedListeners } from './listeners.ts'
 import { Profile } from './profile.ts'
-import { noResponse, outlineOf } from './replies.ts'
 import { Run, type RunOptions } from './run.ts'
-import type { RunContext } from './run-state.ts'
+import { type RunContext, sendInTime } from './run-state.ts'
+import { learnFromStartup } from './startup.ts'
 import { TimerWrites } from './timer-writes.ts'
 
 const doubtsPerCodeMax = 3
@@ -100,19 +97,8 @@ export class Harness implements RunContext {
   /** Learns the pollers, and saves the data as the service's own migrations left it. */
   async prepare(): Promise<void> {
     await this.#drain()
-    const { profile, deployment, settings } = this
-    await this.watchIdle(settings.settleMs)
-    for (const { statement, reply } of deployment.replicas.flatMap((one) => [
-      ...one.unobserved.values(),
-    ])) {
-      // A heartbeat changes a row too, but writes a time.
-      const isSeed = reply?.type === 'changed' && reply.count > 0 && !hasTime(statement)
-      if (!isSeed) profile.ofStartup.add(statement.shape)
-      if (isSubscription(statement)) profile.subscriptions.add(statement.shape)
-      // A job may run too seldom for the idle service to show it, but its first round comes with the start.
-      if (outlineOf(reply) === 'none' && isJobsQuery(statement))
-        profile.recordBackground(statement, 'poller').idleReply ??= 'none'
-    }
+    await this.watchIdle(this.settings.settleMs)
+    await learnFromStartup(this)
     this.#beforeSetup = this.#initial = await this.deployment.stores.snapshot()
   }
 
@@ -151,14 +137,7 @@ export class Harness implements RunContext {
     const responses: RaceResponse[] = []
     for (const request of this.settings.after) {
       run.open()
-      const deadline = new Deadline({
-        timeoutMs: this.settings.requestTimeoutMs,
-        late: () => new Error('No response'),
-        clock: this.clock,
-        signal: this.signal,
-      })
-      responses.push((await run.survivor?.send(request, deadline.signal)) ?? noResponse)
-      deadline.clear()
+      responses.push(await sendInTime(run.survivor, request, this))
       await this.#drain(run.isServing)
     }
     return responses

@@ -1,8 +1,10 @@
-import type { Settings } from '../file/settings.ts'
+import { Deadline } from '@lockstep/process/async'
+import type { RaceResponse, RequestSettings, Settings } from '../file/settings.ts'
 import type { RaceDoubt } from '../result.ts'
-import type { Deployment } from '../service/deployment.ts'
+import type { Deployment, Replica } from '../service/deployment.ts'
 import type { Actor } from './actor.ts'
 import type { BackgroundStatement, Profile } from './profile.ts'
+import { noResponse } from './replies.ts'
 import type { StepLog } from './step-log.ts'
 import type { TimerWrites } from './timer-writes.ts'
 import type { WaitContext, Wakeup } from './wakeup.ts'
@@ -37,6 +39,19 @@ export interface RunState {
   isExploratory: boolean
   /** A worker shared a connection with another actor, so it must be repeated with one more replica. */
   needsReplica: boolean
+}
+
+/** Sends a request that is no part of a schedule. */
+export async function sendInTime(
+  replica: Replica | undefined,
+  request: RequestSettings,
+  { settings, clock, signal }: RunContext,
+): Promise<RaceResponse> {
+  const late = (): Error => new Error('No response')
+  const deadline = new Deadline({ timeoutMs: settings.requestTimeoutMs, late, clock, signal })
+  const response = await replica?.send(request, deadline.signal)
+  deadline.clear()
+  return response ?? noResponse
 }
 
 /** Workers are numbered after the requests, as they appear, because any replica may get a job. */

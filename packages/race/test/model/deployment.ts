@@ -44,6 +44,7 @@ class Replica {
     await this.clock.sleep(startMs)
     this.#died = Promise.withResolvers()
     this.#process = new Process(this, service.start())
+    if (this.#world.ready) await this.#process.handle(this.#world.ready.path)
     await this.clock.sleep(100)
   }
 
@@ -106,7 +107,7 @@ export async function searchModel(service, conditions = {}, options = {}) {
   const consumers = new RedisConsumers(servers, settings, clock, signal)
   const queues = new Queues(consumers, broker, clock, new AbortController())
   const world = { thinkMs: 1, startMs: 500, starts: 0, ...conditions }
-  Object.assign(world, { service, machine, servers, broker, queues })
+  Object.assign(world, { service, machine, servers, broker, queues, ready: settings.ready })
   const replicas = []
   const addReplica = async () => void replicas.push(new Replica(replicas.length, world))
   async function setUp(_, afterEach) {

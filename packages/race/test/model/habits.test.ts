@@ -31,6 +31,7 @@ describe('a request', () => {
       { timer: 'sweep' },
       { ...nothingFound, coverage: { background: [expect.stringContaining('stock < ?')] } },
     ],
+    ['a query of `ready` that looks like a poll', 'atomic', { ready: 'GET /list' }, nothingFound],
     ['a watchdog', 'watchdog', {}, nothingFound],
     ['a watchdog in a pause', 'watchdog', { faults: ['pause'] }, violated],
     ['an unlock in parallel with the write', 'unlocks-early', {}, violated],

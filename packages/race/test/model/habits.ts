@@ -70,6 +70,7 @@ const worksOf = (memory) => ({
     memory.isHeld = false
     return result
   },
+  list: () => sql("select buyer from orders where state = 'new'"),
   *sleeps(buyer) {
     return (yield* stock()) > 0 && (yield* after(200, take(buyer)))
   },
