@@ -1,7 +1,7 @@
 /** The true verdict on a small service with two replicas, from every order of its statements. It shares no code with the search. */
 import { blocked, Database, ServerError } from './database.ts'
 import { KeyStore } from './key-store.ts'
-import { redis } from './program.ts'
+import { popped } from './program.ts'
 
 const clock = { elapsed: () => 0 }
 const expireMs = 60_000
@@ -163,10 +163,6 @@ class Execution {
     this.#messages = this.#messages.filter((message) => !taken.includes(message))
     return taken.length > 0 && work(...taken.map(({ body }) => body))
   }
-}
-
-function* popped(key, work) {
-  yield* work(yield* redis('RPOP', key))
 }
 
 /**

@@ -163,13 +163,6 @@ const worksOf = (memory) => ({
   *poison(buyer) {
     throw new Error(yield* stateOf(buyer))
   },
-  *resends(buyer) {
-    if ((yield* stateOf(buyer)) === undefined) yield* publish('jobs', buyer)
-  },
-  *batch(buyer) {
-    yield* insert(buyer)
-    if ((yield* sql('select count(*) from orders'))[0].count < 30) yield* publish('jobs', buyer)
-  },
   *'checks-first'(buyer) {
     if ((yield* stateOf(buyer)) === undefined) yield* insert(buyer)
   },
@@ -267,9 +260,9 @@ export function serviceWith({ timer, worker = 'none', job = {}, ...file }) {
   return {
     schema: [
       'create table item (stock int)',
-      'create table orders (buyer text, state text)',
-      'create table outbox (buyer text, due bigint)',
-      'create table handled (buyer text primary key)',
+      'create table orders (buyer varchar(20), state varchar(20))',
+      'create table outbox (buyer varchar(20), due bigint)',
+      'create table handled (buyer varchar(20) primary key)',
       'create table lease (until bigint)',
       'insert into item values (1)',
       'insert into lease values (0)',

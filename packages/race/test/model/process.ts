@@ -3,7 +3,7 @@ import { queueReadOf } from '../../src/proxy/redis/queue-read.ts'
 import { isBlocking } from '../../src/proxy/redis/redis-statement.ts'
 import { eventOf } from './broker.ts'
 import { Connection } from './connection.ts'
-import { drive, redis } from './program.ts'
+import { drive, popped } from './program.ts'
 import { redisCommandOf, statementOf } from './servers.ts'
 
 const poolSize = 10
@@ -64,11 +64,7 @@ export class Process {
   }
 
   async #consume({ key, work }) {
-    function* take() {
-      const got = yield* redis('BRPOP', key, 2)
-      if (got !== null) yield* work(got[1])
-    }
-    for (;;) await this.#run(take())
+    for (;;) await this.#run(popped(key, work))
   }
 
   /** A `plain` listener takes its messages one after the other, a `pool` side by side, and a `batch` together. */

@@ -51,6 +51,12 @@ export function* transaction(work) {
   }
 }
 
+/** One round of a consumer of a list. */
+export function* popped(key, work) {
+  const got = yield* redis('BRPOP', key, 2)
+  if (got !== null) yield* work(got[1])
+}
+
 /** Runs a thread to its end. `perform` carries out one effect, and its rejection is thrown into the thread. */
 export async function drive(thread, perform) {
   let next = thread.next()

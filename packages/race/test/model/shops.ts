@@ -179,7 +179,7 @@ export function shopOf(design, surroundings = {}) {
   return {
     schema: [
       'create table item (stock int)',
-      'create table orders (id int, state text, due bigint)',
+      'create table orders (id int, state varchar(20), due bigint)',
       'create table payments (id int)',
       'create table outbox (id int primary key, sent int)',
       'create table mail (id int primary key, sent int)',

@@ -82,7 +82,8 @@ class Parser {
     const columns = this.#list(() => {
       const name = this.#next().word
       const rest = []
-      while (![',', ')'].includes(this.#tokens[this.#at].word)) rest.push(this.#next().word)
+      while (![',', ')'].includes(this.#tokens[this.#at].word))
+        rest.push(this.#takes('(') ? this.#next() && this.#next() : this.#next().word)
       return { name, isKey: rest.includes('primary') }
     })
     this.#takes(')')

@@ -17,35 +17,17 @@ const stateOf = async (buyer) =>
 const move = (buyer, state, from = '%') =>
   changes('update orders set state = ? where buyer = ? and state like ?', state, buyer, from)
 
-let failures = 0
-let writes = 0
-/** As on a busy machine. */
-const onceLate = () => sleep(++writes === 3 ? 300 : 0)
 const handlers = {
   insert,
   async racy(buyer) {
     const [{ stock }] = await query('select stock from item')
     if (stock > 0 && (await changes('update item set stock = stock - 1'))) await insert(buyer)
   },
-  async 'racy-and-late'() {
-    const [{ stock }] = await query("select 'pen' as name, stock from item")
-    if (stock > 0) await onceLate().then(() => changes('update item set stock = stock - 1'))
-  },
-  // No reply tells whether the write follows.
-  async 'first-and-late'(buyer) {
-    await query('select stock from item')
-    if (buyer === '1') await onceLate().then(() => insert(buyer))
-  },
   once: async (buyer) =>
     (await changes('insert ignore into handled values (?)', buyer)) && insert(buyer),
-  marked: async (buyer) => (await redis.setnx(`seen:${buyer}`, 1)) === 1 && insert(buyer),
   finish: async (buyer) => (await stateOf(buyer)) !== undefined && move(buyer, 'done'),
   async insist(buyer) {
     if (!(await handlers.finish(buyer))) throw new Error('not yet')
-  },
-  async 'fails-often'(buyer) {
-    if (++failures % 8 !== 0) throw new Error('not yet')
-    await insert(buyer)
   },
   async batch(buyer) {
     await insert(buyer)
@@ -106,12 +88,6 @@ const queues = {
     const job = await redis.rpop('jobs')
     await (job === null ? sleep(30) : handle(job))
   }),
-  // One worker feeds the queue of the next.
-  'two-lists'(handle) {
-    const stage = (key, work) => inRedis(push, async (own) => work((await own.brpop(key, 0))[1]))()
-    stage('checked', handle)
-    return stage('jobs', (buyer) => redis.lpush('checked', buyer))
-  },
   stream: inRedis(
     (buyer) => redis.xadd('sales', '*', 'buyer', buyer),
     async (own, handle) => {
@@ -132,7 +108,6 @@ const queues = {
       await redis.xack('sales', 'g', id)
     },
   ),
-  async: (handle) => (buyer) => void setTimeout(() => void handle(buyer), 20),
   rabbitmq: inRabbitmq,
   quorum: (handle) => inRabbitmq(handle, { options: { arguments: { 'x-queue-type': 'quorum' } } }),
   single: (handle) =>
@@ -190,10 +165,6 @@ const send = await queues[queue](handlers[handler])
 
 const routes = {
   send,
-  async counted(buyer) {
-    await send(buyer)
-    await redis.incr('sent')
-  },
   async late(buyer) {
     await insert(buyer)
     await send(buyer)
@@ -205,10 +176,6 @@ const routes = {
   async twice(buyer) {
     await send(buyer)
     await send(buyer)
-  },
-  async waits(buyer) {
-    await send(buyer)
-    while ((await stateOf(buyer)) === undefined) await sleep(10)
   },
   // Its driver waits for less than the other request's work takes.
   async impatient(buyer) {

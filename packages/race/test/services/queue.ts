@@ -1,8 +1,11 @@
-import { isAvailable } from '@lockstep/servers'
+import { hasServer, isAvailable } from '@lockstep/servers'
 import { race } from '../../src/race.ts'
 import { ReapedCleanup } from '../../src/service/reaped-cleanup.ts'
 import { urlOf } from '../../src/stores/address.ts'
 import { findRabbitmq, startRabbitmq } from '../../src/stores/rabbitmq/throwaway.ts'
+
+/** For the tests in which MariaDB and MySQL cannot differ. They run on one of them only. */
+export const hasStores = () => hasServer('mariadb') && hasServer('redis')
 
 export const hasRabbitmq = () =>
   isAvailable('rabbitmq', findRabbitmq() !== undefined, 'Run "apt install rabbitmq-server".')

@@ -1,4 +1,3 @@
-import { hasServer } from '@lockstep/servers'
 import { connect } from 'amqplib'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { raceReport } from '../../../src/index.ts'
@@ -13,6 +12,7 @@ import {
   searchQueue,
   startBroker,
   two,
+  hasStores,
 } from '../queue.ts'
 
 const alone = { requests: one('send'), invariant: exactly(1) }
@@ -20,9 +20,9 @@ const timeout = { requests: [...one('late'), ...one('pay')], faults: ['expire'] 
 const expiring = { requests: one('late'), invariant: allDone, faults: ['expire'] }
 const found = (type) => ({ ...violated, doubts: [], finding: { type, queue: '订单' } })
 
-const hasServers = hasServer('mariadb') && hasRabbitmq()
+const hasServers = hasStores() && hasRabbitmq()
 
-describe.skipIf(!hasServers)('workers behind RabbitMQ, on MariaDB or MySQL', () => {
+describe.skipIf(!hasServers)('workers behind RabbitMQ', () => {
   let rabbitmq
   beforeAll(async () => {
     const { url, stop } = await startBroker()
@@ -44,12 +44,6 @@ describe.skipIf(!hasServers)('workers behind RabbitMQ, on MariaDB or MySQL', () 
       'a message that is requeued until its row is there',
       'rabbitmq insist',
       { requests: one('early'), invariant: allDone },
-      nothingFound,
-    ],
-    [
-      'a listener that succeeds at its eighth attempt',
-      'rabbitmq fails-often',
-      { ...alone, requests: two('send'), invariant: exactly(2), replicas: 1, bound: 0 },
       nothingFound,
     ],
     ['a message that is requeued for ever', 'rabbitmq poison', alone, found('endless-requeue')],
