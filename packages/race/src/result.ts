@@ -143,6 +143,8 @@ export interface RaceDoubt {
     | 'uncompared'
     /** A key differs from the serial orders', as a count of attempts would too. Detail: the key. See `ignore`. */
     | 'unclear-key'
+    /** A row that a job polls differs from the serial orders', as a count of attempts would too. Detail: the table. */
+    | 'unclear-outbox'
     /** Only a race gives this response, which may be a refusal or a failure. Detail: the request and the response. See `tolerate`. */
     | 'unclear-response'
     /** A run left work for a job that runs too seldom, or that takes it only after a delay. Detail: the job's query. */

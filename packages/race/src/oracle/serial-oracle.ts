@@ -1,5 +1,6 @@
 import type { Settings } from '../file/settings.ts'
 import type { RaceDifference, RaceExcuse } from '../result.ts'
+import { statementsIn } from '../run/step-log.ts'
 import { type Generated, GeneratedValues } from './generated-values.ts'
 import { KeyComparison, type KeyDifference } from './key-comparison.ts'
 import { isExpiry, type Outcome } from './outcome.ts'
@@ -17,6 +18,8 @@ export interface Judgement {
   readonly hasWrongData: boolean
   /** The keys that differ as they may in both a correct and a wrong service. */
   readonly unclear: readonly string[]
+  /** The outboxes whose rows differ. They count attempts, and a relay may need more of those in a race. */
+  readonly unclearTables: readonly string[]
   readonly excused: readonly RaceExcuse[]
 }
 
@@ -92,6 +95,9 @@ export class SerialOracle {
       isWrong: nearest?.wrong.length !== 0,
       hasWrongData: comparisons.every(({ wrong }) => wrong.some(({ type }) => type !== 'response')),
       unclear: keys.flatMap(({ family, ruling }) => (ruling === 'unclear' ? [family] : [])),
+      unclearTables: (nearest?.unclear ?? []).flatMap(({ type, name }) =>
+        type === 'rows' ? name : [],
+      ),
       excused: keys.flatMap(({ family: name, ruling: reason }) =>
         reason === 'unclear' || reason === 'wrong' ? [] : [{ name, reason }],
       ),
@@ -129,13 +135,18 @@ export class SerialOracle {
 
   /** With each order that has all successful requests, the nearest first. */
   #comparisons(found: Outcome): readonly Comparison[] {
+    const outboxes = outboxesIn(found)
     const hasExpiry = found.steps.some(isExpiry)
     const runs = [...this.#serial.values(), ...(hasExpiry ? this.#withExpiry : [])]
       .filter(({ outcome }) => this.responses.covers(outcome, found))
-      .map((run) => ({ ...run, rows: this.#tables.differences(found, run.outcome) }))
+      .map((run) => {
+        const all = this.#tables.differences(found, run.outcome)
+        const inOutbox = all.filter(({ type, name }) => type === 'rows' && outboxes.includes(name))
+        return { ...run, inOutbox, rows: all.filter((one) => !inOutbox.includes(one)) }
+      })
     const alike = runs.flatMap(({ outcome, rows }) => (rows.length === 0 ? [outcome] : []))
     return runs
-      .map(({ order, outcome, rows }) => {
+      .map(({ order, outcome, rows, inOutbox }) => {
         const keys = this.#keys.differences(found, outcome, alike)
         const ruled = (wanted: KeyDifference['ruling']): readonly RaceDifference[] =>
           keys.flatMap(({ ruling, difference }) => (ruling === wanted ? [difference] : []))
@@ -144,7 +155,7 @@ export class SerialOracle {
           wrong.push(
             ...this.#generated.differences(this.#generatedIn(found), this.#generatedIn(outcome)),
           )
-        return { order, keys, wrong, unclear: ruled('unclear') }
+        return { order, keys, wrong, unclear: [...inOutbox, ...ruled('unclear')] }
       })
       .sort(
         (a, b) =>
@@ -154,6 +165,17 @@ export class SerialOracle {
           (a.wrong.length === 0 ? a.keys.length - b.keys.length : 0),
       )
   }
+}
+
+/** The tables that a job has polled, and that the requests only insert into. */
+function outboxesIn({ steps, responses }: Outcome): readonly string[] {
+  const statements = statementsIn(steps)
+  const used = statements.flatMap(({ actor, statement: { shape, reads, writes } }) =>
+    responses.has(actor) && !shape.startsWith('insert ') ? [...reads, ...writes] : [],
+  )
+  return statements
+    .flatMap(({ poll, statement }) => (poll ? [...statement.reads, ...statement.writes] : []))
+    .filter((name) => !used.includes(name))
 }
 
 function isAlike(a: RaceDifference, b: RaceDifference): boolean {

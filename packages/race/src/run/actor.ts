@@ -194,6 +194,11 @@ export function isScriptMissing({ reply }: Command): boolean {
   return reply?.type === 'error' && reply.text.startsWith('NOSCRIPT')
 }
 
+/** Whether a request is between a reply and its next statement. */
+export function isThinking(actor: Actor): boolean {
+  return actor.owesResponse && actor.open.length === 0
+}
+
 export function isSubscription({ shape }: Statement): boolean {
   return /^[PS]?SUBSCRIBE /.test(shape)
 }

@@ -203,7 +203,7 @@ export class Deliveries {
         recordGap(this.#run, worker, '')
       worker.settle()
       gate.activeAt = this.#run.progressAt = worker.activeAt
-      gate.releaseDeferred()
+      gate.timers.releaseDeferred()
       wakeup.notify()
     })
   }

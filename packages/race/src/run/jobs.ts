@@ -117,7 +117,7 @@ export class Jobs {
     const deadline = context.clock.elapsed() + 2 * context.settings.settleMs
     while (context.clock.elapsed() < deadline) {
       await this.#releaseIdle()
-      const command = gate.polls.find(({ statement }) => statement.shape === shape)
+      const command = gate.timers.polls.find(({ statement }) => statement.shape === shape)
       if (command === undefined) await wakeup.next(deadline - context.clock.elapsed())
       else if (command.connection.queue[0] !== command) break
       else if (await this.#isEarly(command, job)) {
@@ -142,22 +142,27 @@ export class Jobs {
 
   /** Jobs may share a thread, as in Spring, so a poll that will find nothing must not wait. */
   #releaseIdle(): Promise<void> {
-    // One that is queued behind a step would see that step's data.
+    const hasTransaction = this.#gates.some((gate) => gate.hasTransaction)
+    // One that waits behind a step, or for a lock, would see the data after that.
     const isIdle = ({ statement, connection }: Command): boolean =>
       connection.queue[0]?.statement === statement &&
+      (statement.kind === 'read' || !hasTransaction) &&
       this.#busy.every((job) => job.statement.shape !== statement.shape)
     return this.#pass(
-      this.#gates.flatMap(({ mode, polls }) => (mode === 'ordering' ? polls.filter(isIdle) : [])),
+      this.#gates.flatMap(({ mode, timers }) =>
+        mode === 'ordering' ? timers.polls.filter(isIdle) : [],
+      ),
     )
   }
 
-  /** The next step must not overtake them. One that waits for a lock stays behind. */
+  /** The next step must not overtake them. */
   async #pass(polls: readonly Command[]): Promise<void> {
     const { wakeup, context } = this.#run
     for (const poll of polls) poll.release()
-    const isSent = ({ state, statement }: Command): boolean =>
-      state === 'sent' && statement.kind === 'read'
-    await wakeup.until(() => !polls.some(isSent), context.settings.settleMs)
+    await wakeup.until(
+      () => polls.every(({ state }) => state === 'done'),
+      context.settings.settleMs,
+    )
   }
 
   async #backlogOf(known: BackgroundStatement, aheadMs: number): Promise<number | undefined> {

@@ -134,7 +134,7 @@ export class Quiescence {
   #thinkingMs(actor: Actor, gate: Gate): number {
     const { context, isSerial, isDebugging } = this.#run
     const { thinkTimes, endings } = context.profile
-    if (actor.isSilent || gate.hasPolledAgain(actor)) return 0
+    if (actor.isSilent || gate.timers.hasPolledAgain(actor)) return 0
     const elapsedMs = actor.idleMs
     if (actor.owesResponse && elapsedMs > 3 * firstSilenceMs && gate.replica.isComputing() !== true)
       gate.promoteDeferred(actor)
@@ -187,11 +187,11 @@ export class Quiescence {
       thinkTimes.recordSilence(actor.point, this.#firstWaitMs(actor, gate))
     if (isNew && actor.owesResponse) this.#run.progressAt = this.#clock.elapsed()
     const wasAwaited = !actor.owesResponse && endings.recordEnd(actor, settings.settleMs)
-    const wasLong = (isNew || wasAwaited) && !gate.hasPolledAgain(actor)
+    const wasLong = (isNew || wasAwaited) && !gate.timers.hasPolledAgain(actor)
     if (wasLong && (actor.role === 'request' || actor.job !== undefined))
       this.#run.isExploratory = true
     if (actor.owesResponse) actor.isSilent = true
     else actor.end()
-    gate.releaseDeferred()
+    gate.timers.releaseDeferred()
   }
 }

@@ -9,6 +9,15 @@ import type { StepLog } from './step-log.ts'
 import type { TimerWrites } from './timer-writes.ts'
 import type { WaitContext, Wakeup } from './wakeup.ts'
 
+/**
+ * - `ordering`: actors' statements are held.
+ * - `paused`: timers' statements are held too.
+ * - `crashed`: everything is held, and belongs to no actor.
+ * - `probing`: the actor is parked on purpose, so whatever comes repeatedly is a watchdog's.
+ * - `open`: everything passes.
+ */
+export type GateMode = 'ordering' | 'paused' | 'crashed' | 'probing' | 'open'
+
 /** What all runs of a search share. */
 export interface RunContext extends WaitContext {
   readonly settings: Settings

@@ -372,7 +372,7 @@ export class Run {
       context.profile.refute(actor.point, '')
       actor.respond(response)
       gate.activeAt = this.#state.progressAt = actor.activeAt
-      gate.releaseDeferred()
+      gate.timers.releaseDeferred()
       log.add({ type: 'response', actor: actor.index, response })
     })
   }

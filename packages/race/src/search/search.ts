@@ -41,7 +41,7 @@ export class Search {
   /** The responses with status 5xx that freshly started replicas give too. */
   readonly #ownErrors = new Set<string>()
   readonly #notes: Notes
-  /** The keys that are doubted already. */
+  /** The keys and tables that are doubted already. */
   readonly #unclear = new Set<string>()
   readonly #counts = { schedules: 0, leftPlan: 0, stuck: 0, repaired: 0 }
   #phase: RaceProgress['phase'] = 'calibrating'
@@ -223,7 +223,7 @@ export class Search {
     if (this.#violation !== undefined || this.isOutdated) return
     if (trial.problem?.type === 'wrong-response' || hasFailedRequest(trial))
       return this.#badResponse ? undefined : this.#replaying(() => this.#confirmResponse(trial))
-    if (trial.problem !== undefined) return this.#doubtKeys(trial, trial.problem.outcome)
+    if (trial.problem !== undefined) return this.#doubtUnclear(trial, trial.problem.outcome)
     if (trial.stuck === undefined) return
     // The others may wait for what only a restart releases, such as a prepared branch.
     if (isCrashSpared(trial)) return this.#replaying(() => this.#confirm(trial))
@@ -244,17 +244,22 @@ export class Search {
     this.#suspect ??= this.#findingOf(trial, 0, 0)
   }
 
-  async #doubtKeys(trial: Trial, outcome: Outcome): Promise<void> {
+  async #doubtUnclear(trial: Trial, outcome: Outcome): Promise<void> {
     if (this.#harness.settings.invariant !== undefined) return
-    const newKeys = (): readonly string[] => {
-      const { isWrong, unclear } = this.#calibration.oracle.judge(outcome)
-      return isWrong ? [] : unclear.filter((key) => !this.#unclear.has(key))
+    const newDoubts = (): readonly RaceDoubt[] => {
+      const { isWrong, unclear, unclearTables } = this.#calibration.oracle.judge(outcome)
+      return [
+        ...unclear.map((detail) => ({ code: 'unclear-key', detail }) as const),
+        ...[...new Set(unclearTables)].map(
+          (detail) => ({ code: 'unclear-outbox', detail }) as const,
+        ),
+      ].filter(({ detail }) => !isWrong && !this.#unclear.has(detail))
     }
-    if (newKeys().length === 0 || this.#unclear.size >= unclearMax) return
+    if (newDoubts().length === 0 || this.#unclear.size >= unclearMax) return
     await this.#learnMore(outcome)
-    for (const key of newKeys()) {
-      this.#unclear.add(key)
-      this.#doubts.push({ code: 'unclear-key', detail: key })
+    for (const doubt of newDoubts()) {
+      this.#unclear.add(doubt.detail)
+      this.#doubts.push(doubt)
       this.#suspect ??= this.#findingOf(trial, 0, 0)
     }
   }

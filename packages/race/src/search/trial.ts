@@ -158,12 +158,12 @@ async function assess(
   })
   if (invariant === undefined) {
     const outcome = await read()
-    const { isWrong, hasWrongData, unclear, excused } = oracle.judge(outcome)
+    const { isWrong, hasWrongData, unclear, unclearTables, excused } = oracle.judge(outcome)
     const types = [
       hasWrongData && 'wrong',
       isWrong && 'wrong-response',
       hasFailed && 'failed-request',
-      unclear.length > 0 && 'unclear',
+      unclear.length + unclearTables.length > 0 && 'unclear',
     ] as const
     const type = types.find((one) => one !== false)
     return { problem: type && { type, outcome }, excused: isWrong ? [] : excused }

@@ -42,6 +42,19 @@ function* after(ms, work) {
   return yield* work
 }
 
+/** Renews the lock while the work runs. */
+function* renewing(periodMs, work) {
+  let isOver = false
+  function* renew() {
+    for (yield* sleep(periodMs); !isOver; yield* sleep(periodMs))
+      yield* spawn(redis('PEXPIRE', 'lock', 50_000))
+  }
+  yield* spawn(renew())
+  const result = yield* work
+  isOver = true
+  return result
+}
+
 function* stateOf(buyer) {
   return (yield* sql(`select state from orders where buyer = '${buyer}'`))[0]?.state
 }
@@ -49,6 +62,10 @@ function* stateOf(buyer) {
 function* finish(buyer) {
   if ((yield* stateOf(buyer)) === undefined) return false
   return (yield* sql(`update orders set state = 'done' where buyer = '${buyer}'`)) > 0
+}
+
+function* heartbeat() {
+  yield* sql(`update lease set until = ${yield* now()}`)
 }
 
 const sweep = () => sql('update item set stock = 0 where stock < 0')
@@ -91,20 +108,12 @@ const worksOf = (memory) => ({
     yield* spawn(after(100, sweep()))
     return yield* atomic(buyer)
   },
-  watchdog(buyer) {
-    let isOver = false
-    function* renew() {
-      for (yield* sleep(60); !isOver; yield* sleep(60))
-        yield* spawn(redis('PEXPIRE', 'lock', 50_000))
-    }
-    function* work() {
-      yield* spawn(renew())
-      const result = yield* racy(buyer)
-      isOver = true
-      return result
-    }
-    return locked(buyer, work())
-  },
+  watchdog: (buyer) => locked(buyer, renewing(60, racy(buyer))),
+  // It fires equally often in all serial runs.
+  'steady-watchdog': (buyer) => locked(buyer, renewing(60, after(90, racy(buyer)))),
+  // It fires in one serial run only, and never during a probe.
+  'slow-watchdog': (buyer) =>
+    locked(buyer, renewing(2_500, after(++memory.count === 1 ? 3_000 : 0, racy(buyer)))),
   *'unlocks-early'(buyer) {
     if (!(yield* tryLock(buyer))) return false
     const isLeft = (yield* stock()) > 0
@@ -140,6 +149,16 @@ const worksOf = (memory) => ({
     if ((yield* stock()) > 0)
       yield* after(++memory.count === 3 ? 300 : 0, sql('update item set stock = stock - 1'))
   },
+  // The reply before the write is new in each run.
+  *'stamped-and-late'(buyer) {
+    yield* sql(`select stock, ${yield* now()} from item`)
+    yield* after(++memory.count === 3 ? 300 : 0, atomic(buyer))
+  },
+  // The third run's write comes after any wait that could be learned from it.
+  *'very-late'(buyer) {
+    yield* stock()
+    yield* after(++memory.count === 3 ? 1_500 : 0, atomic(buyer))
+  },
   // No reply tells whether the write follows.
   *'first-and-late'(buyer) {
     yield* stock()
@@ -169,7 +188,7 @@ const worksOf = (memory) => ({
 })
 
 /** How a request hands its buyer to a worker. */
-function queuesOf(work, { periodMs = 40, firstMs, delayMs = 0, claims = true }) {
+function queuesOf(work, memory, { periodMs = 40, firstMs, delayMs = 0, claims = true }) {
   const push = (buyer) => redis('LPUSH', 'jobs', buyer)
   const polling = (poll) => [{ periodMs, firstMs, work: poll }]
   function* pop() {
@@ -180,6 +199,23 @@ function queuesOf(work, { periodMs = 40, firstMs, delayMs = 0, claims = true }) 
     const [job] = yield* sql(`select buyer from outbox where due <= ${yield* now()} limit 1`)
     if (job && ((yield* sql(`delete from outbox where buyer = '${job.buyer}'`)) || !claims))
       yield* work(job.buyer)
+  }
+  function* claimAndFetch() {
+    yield* sql(`update outbox set due = 0 - ${memory.id} where due > 0`)
+    for (const { buyer } of yield* sql(`select buyer from outbox where due = 0 - ${memory.id}`)) {
+      yield* work(buyer)
+      yield* sql(`delete from outbox where buyer = '${buyer}'`)
+    }
+  }
+  function* countAttempts() {
+    for (const { buyer } of yield* sql('select buyer from outbox where due > 9')) {
+      yield* work(buyer)
+      yield* sql(`update outbox set due = 0 where buyer = '${buyer}' and due > 9`)
+      yield* sql(`update outbox set due = due + 1 where buyer = '${buyer}'`)
+    }
+  }
+  function* store(buyer) {
+    yield* sql(`insert into outbox values ('${buyer}', ${(yield* now()) + delayMs})`)
   }
   function* range() {
     for (const buyer of yield* redis('ZRANGEBYSCORE', 'due', 0, yield* now()))
@@ -198,12 +234,9 @@ function queuesOf(work, { periodMs = 40, firstMs, delayMs = 0, claims = true }) 
     },
     'polled-list': { send: push, timers: polling(pop) },
     broker: { send: (buyer) => publish('jobs', buyer), listeners: [{ queue: 'jobs', work }] },
-    outbox: {
-      *send(buyer) {
-        yield* sql(`insert into outbox values ('${buyer}', ${(yield* now()) + delayMs})`)
-      },
-      timers: polling(relay),
-    },
+    outbox: { send: store, timers: polling(relay) },
+    'claimed-outbox': { send: store, timers: polling(claimAndFetch) },
+    'counting-outbox': { send: store, timers: polling(countAttempts) },
     'sorted-set': {
       *send(buyer) {
         yield* redis('ZADD', 'due', (yield* now()) + delayMs, buyer)
@@ -230,6 +263,9 @@ const sendersOf = (send) => ({
     yield* insert(buyer)
     yield* send(buyer)
   },
+  *atomically(buyer) {
+    yield* transaction(send(buyer))
+  },
   *waits(buyer) {
     yield* send(buyer)
     while ((yield* stateOf(buyer)) === undefined) yield* backOff(10)
@@ -246,6 +282,7 @@ const timers = {
   poller: { periodMs: 30, overlaps: true, work: () => sql('select count(*) from orders') },
   'idle-poller': { periodMs: 10, work: () => sql('select buyer from outbox') },
   'same-poller': { periodMs: 250, overlaps: true, work: stock },
+  heartbeat: { firstMs: 0, periodMs: 4_000, work: heartbeat },
   sweep: once(sweep),
   seed: once(() => sql('update item set stock = 1')),
   recovery: once(() => sql('update item set stock = 1 - (select count(*) from orders)')),
@@ -257,6 +294,7 @@ export const two = (route) => [...one(route), `POST /${route}/李四`]
 /** `worker` names a queue and its work, as in `list racy`. `job` has the timing of a queue that is polled. */
 export function serviceWith({ timer, worker = 'none', job = {}, ...file }) {
   const [queue, work] = worker.split(' ')
+  let processes = 0
   return {
     schema: [
       'create table item (stock int)',
@@ -268,8 +306,9 @@ export function serviceWith({ timer, worker = 'none', job = {}, ...file }) {
       'insert into lease values (0)',
     ],
     start() {
-      const works = worksOf({ count: 0 })
-      const { send, ...parts } = queuesOf(works[work], job)[queue]
+      const memory = { count: 0, id: ++processes }
+      const works = worksOf(memory)
+      const { send, ...parts } = queuesOf(works[work], memory, job)[queue]
       return {
         ...parts,
         routes: { ...works, ...sendersOf(send) },

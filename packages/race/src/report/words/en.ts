@@ -197,6 +197,8 @@ export const en: Words = {
       `The requests update ${detail}, but it varies by itself, so a lost update there would not show. Check it with an "invariant", or name it in "ignore".`,
     'unclear-key': (detail) =>
       `A schedule left the key ${detail} as no serial order does. That is harmless if it only counts attempts, generates ids or caches: then name it in "ignore". Otherwise it is a bug.`,
+    'unclear-outbox': (detail) =>
+      `A schedule left a row of ${detail} as no serial order does. A job polls that table, so the difference may only be its bookkeeping, such as a count of attempts. If so, name the column in "ignore", or write an "invariant".`,
     'unclear-response': (detail) =>
       `Only a race gives this response, and no lock or conditional write explains it: ${detail}. Look for an exception in the service's log, or for data that is half written. If it is an intended refusal, list its code in "tolerate", such as 500.`,
     'pending-work': (detail) =>

@@ -179,6 +179,8 @@ export const zh: Words = {
       `请求会更新 ${detail}，但它的值每次执行都不同，即使发生丢失更新也看不出来。请用 "invariant" 检查它，或把它列入 "ignore"。`,
     'unclear-key': (detail) =>
       `某个调度结束后，键 ${detail} 与任何串行顺序的结果都不同。如果它只用于统计尝试次数、生成 ID 或缓存，则没有问题，请把它列入 "ignore"；否则这就是一个缺陷。`,
+    'unclear-outbox': (detail) =>
+      `某个调度使 ${detail} 中的一行与所有串行顺序都不同。定时任务会轮询这张表，因此差异可能只是任务自己的记录，例如尝试次数。如果是这样，请在 "ignore" 中列出该列，或编写 "invariant"。`,
     'unclear-response': (detail) =>
       `这个响应只在并发时出现，又不是抢锁或条件更新失败造成的：${detail}。请查看服务的日志中有无异常，或是否读到了写到一半的数据；如果这是有意的拒绝，请把它的错误码（如 500）列入 "tolerate"。`,
     'pending-work': (detail) =>

@@ -1,0 +1,248 @@
+/**
+ * A timer's statement is no step, and usually passes at once. It waits in three cases:
+ *
+ * - It is the poll of a job, which the search delivers.
+ * - A request may have sent it. If the request goes on without the reply, it has not.
+ * - Its process is paused.
+ */
+import type { Command } from '../proxy/connection.ts'
+import type { Replica } from '../service/deployment.ts'
+import type { Statement } from '../statement.ts'
+import { Actor, isThinking } from './actor.ts'
+import { writesSharedData } from './late-writes.ts'
+import type { BackgroundStatement } from './profile.ts'
+import { outlineOf } from './replies.ts'
+import { freeWorkerIndex, type GateMode, type RunState } from './run-state.ts'
+
+/** What the timers need of their replica's gate. */
+export interface TimersGate {
+  readonly replica: Replica
+  readonly mode: GateMode
+  readonly actors: readonly Actor[]
+  activeAt: number
+}
+
+/** The background statements of one replica during one run. */
+export class Timers {
+  readonly #run: RunState
+  readonly #gate: TimersGate
+  /** The workers that were started for a poll which passed and found something. */
+  readonly #feeds = new Map<Actor, BackgroundStatement>()
+  /** The timers' statements that were taken for steps, each with the point before it. */
+  readonly #promoted = new WeakMap<Command, string>()
+  #deferred: Command[] = []
+  #polls: readonly Command[] = []
+
+  constructor(run: RunState, gate: TimersGate) {
+    this.#run = run
+    this.#gate = gate
+  }
+
+  /** The polls of jobs that wait here. */
+  get polls(): readonly Command[] {
+    return this.#polls.filter(({ state }) => state === 'held')
+  }
+
+  /** Whether a job's worker is over, because its thread has polled again. */
+  hasPolledAgain({ job }: Actor): boolean {
+    const shape = job?.poll?.statement.shape ?? ''
+    const known = this.#run.context.profile.background.get(shape)
+    return (
+      known?.overlaps === false && this.polls.some(({ statement }) => statement.shape === shape)
+    )
+  }
+
+  /** Nothing may wait behind a timer's statement. With an empty reply, a poll of Redis seems to have come earlier. */
+  makeWayFor({ connection }: Command): void {
+    const { background } = this.#run.context.profile
+    if (connection.queue.some((ahead) => this.#deferred.includes(ahead))) this.releaseDeferred()
+    for (const poll of this.polls)
+      if (poll.connection === connection && background.get(poll.statement.shape)?.canWait)
+        poll.queueRead?.answerEmpty()
+  }
+
+  /** Takes a statement of a known timer. Returns the actor whose step it is instead, if there is one. */
+  onCommand(command: Command, known: BackgroundStatement): Actor | undefined {
+    const { context, isSerial, jobs } = this.#run
+    const { actors, replica, mode } = this.#gate
+    const { statement, connection, queueRead, isBlocking } = command
+    const sender = this.#senderOf(command, known)
+    if (sender !== undefined) return sender
+    known.statement = statement
+    known.sentAt = context.clock.elapsed()
+    known.connections.set(replica, connection)
+    const mayHaveSent = (actor: Actor): boolean =>
+      isThinking(actor) &&
+      (isSerial || (known.stepPoints.size > 0 && !context.profile.passedAlone.has(actor.point)))
+    const isOnTrial = !isBlocking && !this.#isLeftOut(statement) && actors.some(mayHaveSent)
+    if (jobs.includes(known) && (queueRead === undefined || queueRead.isPeek))
+      this.#holdPoll(command, known)
+    else if (mode === 'paused' || isOnTrial) this.defer(command)
+    else this.release(command)
+    return undefined
+  }
+
+  defer(command: Command): void {
+    this.#deferred.push(command)
+  }
+
+  releaseDeferred(): void {
+    const { mode } = this.#gate
+    if (mode === 'paused' || mode === 'crashed') return
+    for (const command of this.#deferred.splice(0)) this.release(command)
+  }
+
+  /** A consumer's read does not go to the server, since the search delivers its messages. */
+  release(command: Command): void {
+    const { profile, deployment } = this.#run.context
+    const { replica, mode } = this.#gate
+    const known = profile.background.get(command.statement.shape)
+    const isConsumers =
+      command.state === 'held' &&
+      known?.stepPoints.size === 0 &&
+      (command.isBlocking || mode !== 'open')
+    if (
+      !isConsumers ||
+      !deployment.queues.redis?.adopt(deployment.replicas.indexOf(replica), command)
+    )
+      return command.release()
+    if (known.feedsWorker) profile.revise()
+    known.feedsWorker = false
+  }
+
+  /** Called when a request stands still. Returns a deferred statement that it may be waiting for. */
+  promoteFor(actor: Actor): Command | undefined {
+    const { profile } = this.#run.context
+    const command = this.#gate.mode === 'ordering' ? this.#deferred.shift() : undefined
+    if (command?.state !== 'held') return undefined
+    // If it still stands after the last one, it has not waited for that.
+    const before = actor.last && this.#promoted.get(actor.last)
+    if (before !== undefined) profile.refute(before, '')
+    else if (profile.promote(command.statement.shape, actor.point)) {
+      this.#promoted.set(command, actor.point)
+      return command
+    }
+    this.release(command)
+    return undefined
+  }
+
+  /** Learns from the reply to a statement that was no step. */
+  onDone({ statement, reply, isBlocking, connection }: Command): void {
+    const { context } = this.#run
+    const { profile } = context
+    // An `XREAD` may have been blocked since the service's start.
+    if (isBlocking && reply?.type !== 'closed') profile.recordBackground(statement, 'poller')
+    const known = profile.background.get(statement.shape)
+    const outline = outlineOf(reply)
+    if (known?.source !== 'poller' || outline === 'error') return
+    known.isBlocking = isBlocking
+    known.idleReply ??= isBlocking ? 'none' : outline
+    known.connections.set(this.#gate.replica, connection)
+    if (known.idleReply !== 'none') known.isCountable = false
+    const hasChangedRows = reply?.type === 'changed' && reply.count > 0
+    if (outline !== known.idleReply) return this.#noteWork(known, hasChangedRows)
+    if (hasChangedRows && writesSharedData(statement, context))
+      context.doubt('unordered-write', statement.shape)
+    if (outline === 'some' && statement.kind === 'write') this.#noteWrite(statement)
+  }
+
+  /** Starts a worker for whatever may follow a poll or a message of Pub/Sub. */
+  startWorker(entry: string): Actor {
+    const { context, actors } = this.#run
+    const gate = this.#gate
+    const worker = new Actor('worker', -1, gate.replica, entry, context.clock)
+    for (const actor of gate.actors)
+      if (actor.role === 'worker' && actor.index >= 0 && actor.open.length === 0 && !actor.job)
+        actor.end()
+    worker.start()
+    if (!context.profile.thinkTimes.wasSilent(worker.point)) gate.activeAt = worker.activeAt
+    actors.push(worker)
+    return worker
+  }
+
+  /** Called with the first statement of such a worker. From the next run on, its poll is a job's. */
+  admit(worker: Actor): void {
+    const { profile } = this.#run.context
+    const feed = this.#feeds.get(worker)
+    worker.index = freeWorkerIndex(this.#run)
+    profile.hasWorkers = true
+    if (feed?.feedsWorker !== false) return
+    feed.feedsWorker = true
+    profile.revise()
+  }
+
+  /** A request that is known to send the same shape here, or a worker that reads the rows which its poll has just claimed. */
+  #senderOf(command: Command, known: BackgroundStatement): Actor | undefined {
+    const { actors } = this.#gate
+    const { reads, shape } = command.statement
+    const asking = actors.find((one) => isThinking(one) && known.stepPoints.has(one.point))
+    if (asking !== undefined) this.#promoted.set(command, asking.point)
+    const claimer = actors.find(
+      ({ job, last, open }) =>
+        open.length === 0 &&
+        last === job?.poll &&
+        last?.statement.shape !== shape &&
+        last?.statement.writes.some((name) => reads.includes(name)),
+    )
+    if (claimer === undefined) return asking
+    if (known.feedsWorker) this.#run.context.profile.revise()
+    known.feedsWorker = false
+    return claimer
+  }
+
+  #holdPoll(command: Command, known: BackgroundStatement): void {
+    const { statement, queueRead } = command
+    const isSame = ({ shape }: Statement): boolean => shape === statement.shape
+    const isAtWork = ({ job, open, isAhead }: Actor): boolean =>
+      job !== undefined && isSame(job.statement) && open.length > 0 && !isAhead
+    known.canWait =
+      statement.store === 'mysql' || (queueRead !== undefined && known.idleReply === 'none')
+    known.overlaps ||=
+      this.polls.some((one) => isSame(one.statement)) || this.#gate.actors.some(isAtWork)
+    this.#polls = [...this.polls, command]
+  }
+
+  /** Takes a poll that has found work, although the search did not deliver it. */
+  #noteWork(known: BackgroundStatement, hasChangedRows: boolean): void {
+    const wasMiscounted = known.isCountable && this.#run.jobs.includes(known)
+    if (wasMiscounted) known.isCountable = false
+    if (wasMiscounted || (hasChangedRows && !known.feedsWorker)) this.#run.context.profile.revise()
+    known.hasFoundWork = true
+    known.feedsWorker ||= hasChangedRows
+    // A poll that keeps finding the same rows must not renew the wait for its worker.
+    if (this.#gate.actors.some((one) => one.index < 0 && this.#feeds.get(one) === known)) return
+    this.#feeds.set(this.startWorker(known.statement.shape), known)
+  }
+
+  /** Takes a write that has an effect whether or not the service is idle. */
+  #noteWrite(statement: Statement): void {
+    const { context } = this.#run
+    const { profile, timerWrites } = context
+    for (const name of statement.writes) profile.renewed.add(name)
+    // The script that polls a queue names the queue's keys, even while it changes none.
+    const isPoll =
+      statement.store === 'redis' && statement.writes.some((name) => profile.isUsed(name))
+    if (isPoll || this.#isLeftOut(statement)) return
+    const isJob =
+      timerWrites.hasNewValues(statement, this.#gate.replica.pid, profile.ofRequests.size === 0) ||
+      (statement.store === 'mysql' && statement.reads.some((name) => profile.isWritten(name)))
+    if (!isJob || statement.writes.every((name) => timerWrites.ofJobs.has(name))) return
+    context.doubt('unordered-write', statement.shape)
+    // What the job has moved is missing where it came from.
+    const sources = [...profile.background.values()]
+      .flatMap((known) => (known.source === 'poller' ? known.statement.writes : []))
+      .filter((name) => profile.isUsed(name))
+    for (const name of [...sources, ...statement.writes]) timerWrites.ofJobs.add(name)
+    profile.revise()
+  }
+
+  /**
+   * Whether it names no data that is compared. Holding such a timer would show nothing, and a request may wait for it,
+   * as for the lease of a worker id or a pooled connection.
+   */
+  #isLeftOut({ kind, reads, writes }: Statement): boolean {
+    const { keep, ignore } = this.#run.context.settings
+    const names = [...reads, ...writes]
+    return names.length === 0 ? kind === 'read' : names.every((name) => keep(name) || ignore(name))
+  }
+}
