@@ -4,7 +4,6 @@ import type { Statement } from '../statement.ts'
 import { type Actor, isScriptMissing, isSubscription, isThinking, isUnawaited } from './actor.ts'
 import { isParked, senderOf } from './attribution.ts'
 import { isActorsWrite, isLateWrite, learnFromLate } from './late-writes.ts'
-import { isPeriodic } from './periodic.ts'
 import { type GateMode, noteSharedConnection, recordGap, type RunState } from './run-state.ts'
 import { Timers } from './timers.ts'
 
@@ -128,9 +127,7 @@ export class Gate {
     const { actors } = this
     if (this.#isLate(command) && actors.every(isParked)) return command.release()
     const sender = senderOf(command, actors, profile)
-    // Taken for work after a response, a timer would be awaited in every run, and so would seem ever more regular.
-    if (sender === undefined || (sender.response !== undefined && isPeriodic(statement, profile)))
-      return this.#passUnprompted(command)
+    if (sender === undefined) return this.#passUnprompted(command)
     if (!actors.every(isParked)) return this.#assign(command, sender)
     const isRegular = profile.regular.has(statement.shape)
     if (this.#mode !== 'probing' && (isRegular || this.#run.isSerial))

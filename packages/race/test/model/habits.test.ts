@@ -33,7 +33,12 @@ describe('a request', () => {
     ],
     ['a query of `ready` that looks like a poll', 'atomic', { ready: 'GET /list' }, nothingFound],
     ['a watchdog', 'watchdog', {}, nothingFound],
-    ['a watchdog that seems to be a step', 'steady-watchdog', { bound: 1 }, nothingFound],
+    [
+      'a watchdog that seems to be a step',
+      'steady-watchdog',
+      {},
+      { ...nothingFound, coverage: { background: ['PEXPIRE lock'] } },
+    ],
     ['a watchdog that fires seldom', 'slow-watchdog', { bound: 1 }, nothingFound],
     [
       'a heartbeat that is slower than the idle watch',
@@ -41,6 +46,8 @@ describe('a request', () => {
       { timer: 'heartbeat', invariant: undefined },
       nothingFound,
     ],
+    ['a spin lock with long pauses', 'spins-slowly', { bound: 1 }, nothingFound],
+    ['an occasional read', 'reads-now-and-then', {}, nothingFound],
     ['a watchdog in a pause', 'watchdog', { faults: ['pause'] }, violated],
     ['an unlock in parallel with the write', 'unlocks-early', {}, violated],
     ['a sleep between read and write', 'sleeps', {}, violated],
@@ -149,6 +156,8 @@ describe('a flag in the process', () => {
 
 describe('a worker', () => {
   const counted = { requests: two('counted'), invariant: exactly(2) }
+  // Their paths are alike but for the digits, so both requests come by the same points.
+  const numbered = { requests: ['POST /counted/1', 'POST /counted/2'], invariant: exactly(1) }
   const single = { requests: one('send'), invariant: exactly(1) }
   const early = { requests: one('early'), invariant: allDone }
   const found = (type) => ({ ...violated, doubts: [], finding: { type, queue: 'jobs' } })
@@ -170,19 +179,26 @@ describe('a worker', () => {
     [
       'a late write where work may also end',
       'thread first-and-late',
-      { invariant: exactly(1), requests: two('counted') },
+      numbered,
       { ...nothingFound, coverage: { background: [] } },
     ],
     [
       'a late write after a reply that is always new',
       'thread stamped-and-late',
-      { ...counted, invariant: balanced },
+      numbered,
+      nothingFound,
+    ],
+    ['a very late write after a known reply', 'thread very-late', numbered, nothingFound],
+    [
+      'work that a crashed replica has left',
+      'thread atomic',
+      { ...counted, invariant: atMostOne, faults: ['crash'], bound: 1 },
       nothingFound,
     ],
     [
-      'a very late write after a known reply',
-      'thread very-late',
-      { ...counted, invariant: balanced },
+      'work after the response to setup',
+      'thread insert',
+      { setup: one('send'), requests: two('insert'), invariant: exactly(3) },
       nothingFound,
     ],
     ["a race between a list's consumers", 'list racy', { invariant: atMostOne }, violated],

@@ -30,8 +30,9 @@ function* tryLock(buyer, ttl = ['PX', 50_000]) {
   return (yield* redis('SET', 'lock', buyer, ...ttl, 'NX')) !== null
 }
 
-function* locked(buyer, work, { attempts = Infinity, ttl } = {}) {
-  for (let left = attempts; left > 0 && !(yield* tryLock(buyer, ttl)); left--) yield* backOff(5)
+function* locked(buyer, work, { attempts = Infinity, pauseMs = 5, ttl } = {}) {
+  for (let left = attempts; left > 0 && !(yield* tryLock(buyer, ttl)); left--)
+    yield* backOff(pauseMs)
   const result = yield* work
   yield* redis('DEL', 'lock')
   return result
@@ -79,6 +80,12 @@ const worksOf = (memory) => ({
   transactional: (buyer) => transaction(forUpdate(buyer)),
   locked: (buyer) => locked(buyer, racy(buyer)),
   'gives-up': (buyer) => locked(buyer, racy(buyer), { attempts: 4 }),
+  'spins-slowly': (buyer) => locked(buyer, racy(buyer), { pauseMs: 1_500 }),
+  // Like a cache of settings, whose entries end by themselves.
+  *'reads-now-and-then'(buyer) {
+    if (++memory.count % 4 === 0) yield* sql('select until from lease')
+    return yield* atomic(buyer)
+  },
   'never-expires': (buyer) => locked(buyer, transaction(forUpdate(buyer)), { ttl: [] }),
   *synchronized(buyer) {
     while (memory.isHeld) yield* sleep(3)
@@ -152,17 +159,17 @@ const worksOf = (memory) => ({
   // The reply before the write is new in each run.
   *'stamped-and-late'(buyer) {
     yield* sql(`select stock, ${yield* now()} from item`)
-    yield* after(++memory.count === 3 ? 300 : 0, atomic(buyer))
+    if (buyer === '1') yield* after(++memory.count === 5 ? 300 : 0, atomic(buyer))
   },
-  // The third run's write comes after any wait that could be learned from it.
+  // One write comes too late to learn a longer wait from it.
   *'very-late'(buyer) {
     yield* stock()
-    yield* after(++memory.count === 3 ? 1_500 : 0, atomic(buyer))
+    if (buyer === '1') yield* after(++memory.count === 5 ? 1_500 : 0, atomic(buyer))
   },
   // No reply tells whether the write follows.
   *'first-and-late'(buyer) {
     yield* stock()
-    if (buyer === '张三') yield* after(++memory.count === 3 ? 300 : 0, insert(buyer))
+    if (buyer === '1') yield* after(++memory.count === 3 ? 300 : 0, insert(buyer))
   },
   *marked(buyer) {
     return (yield* redis('SET', `seen:${buyer}`, 1, 'NX')) !== null && (yield* insert(buyer))

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Actor } from '../../src/run/actor.ts'
-import { isActorsWrite, learnFromLate } from '../../src/run/late-writes.ts'
+import { isActorsWrite, isLateWrite, learnFromLate } from '../../src/run/late-writes.ts'
 import { Profile } from '../../src/run/profile.ts'
 
 const settleMs = 2_000
@@ -60,4 +60,12 @@ test("a write that has been a step is an actor's, unless its table is kept", () 
     true,
     false,
   ])
+})
+
+test('a write between two runs is late, unless the start has sent it too', () => {
+  const context = learned()
+  context.profile.regular.add('select')
+  expect(isLateWrite(update, context)).toBe(true)
+  context.profile.ofStartup.add(update.shape)
+  expect(isLateWrite(update, context)).toBe(false)
 })
