@@ -68,5 +68,10 @@ function isSame(a: Attempt | undefined, b: Attempt | undefined): boolean {
 
 function masked({ store, shape, text, reads, writes }: Statement): string {
   const whole = store === 'redis' ? [shape, ...reads, ...writes].join(' ') : text
-  return whole.replaceAll(/[\w.:-]{8,}/g, (word) => (/\d.*\d.*\d/.test(word) ? '#' : word))
+  return withoutIds(whole)
+}
+
+/** Masks tokens, times and long ids, which differ from run to run. */
+export function withoutIds(text: string): string {
+  return text.replaceAll(/[\w.:-]{8,}/g, (word) => (/\d.*\d.*\d/.test(word) ? '#' : word))
 }

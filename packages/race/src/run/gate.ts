@@ -3,7 +3,7 @@ import type { Replica } from '../service/deployment.ts'
 import type { Statement } from '../statement.ts'
 import { type Actor, isScriptMissing, isSubscription, isThinking, isUnawaited } from './actor.ts'
 import { isParked, senderOf } from './attribution.ts'
-import { isActorsWrite, isLateWrite, learnFromLate } from './late-writes.ts'
+import { isActorsWrite, isLateWrite } from './late-writes.ts'
 import { type GateMode, noteSharedConnection, recordGap, type RunState } from './run-state.ts'
 import { Timers } from './timers.ts'
 
@@ -125,7 +125,6 @@ export class Gate {
       return actor && this.#assign(command, actor)
     }
     const { actors } = this
-    if (this.#isLate(command) && actors.every(isParked)) return command.release()
     const sender = senderOf(command, actors, profile)
     if (sender === undefined) return this.#passUnprompted(command)
     if (!actors.every(isParked)) return this.#assign(command, sender)
@@ -148,14 +147,6 @@ export class Gate {
     const { context, isSerial } = this.#run
     if (!isRenewal || context.profile.regular.has(shape)) return false
     return !isSerial || this.actors.length === 0
-  }
-
-  #isLate(command: Command): boolean {
-    const { context } = this.#run
-    const { actors, replica } = this
-    if (actors.some((one) => context.profile.successions.has(one.successionTo(command))))
-      return false
-    return learnFromLate(command.statement, replica.pid, context)
   }
 
   /** No request is in progress here, so it is a poller's, or a request's that came later than anyone waited. */

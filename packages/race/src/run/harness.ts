@@ -5,7 +5,7 @@ import type { Eligibility } from '../queues/queues.ts'
 import type { RaceDoubt } from '../result.ts'
 import type { Deployment } from '../service/deployment.ts'
 import type { Contents, Snapshot } from '../stores/stores.ts'
-import { isInInvariant, isLateWrite, learnFromLate } from './late-writes.ts'
+import { isInInvariant, isLateWrite } from './late-writes.ts'
 import { absentConsumers, missingListeners, stoppedListeners } from './listeners.ts'
 import { Profile } from './profile.ts'
 import { Run, type RunOptions } from './run.ts'
@@ -193,10 +193,8 @@ export class Harness implements RunContext {
   }
 
   #begin(options: RunOptions): Run {
-    for (const statement of this.#previous?.takeUnordered() ?? []) {
-      if (learnFromLate(statement, undefined, this)) continue
+    for (const statement of this.#previous?.takeUnordered() ?? [])
       if (isLateWrite(statement, this)) this.doubt('unordered-write', statement.shape)
-    }
     this.deployment.queues.broker?.noteListeners()
     this.#previous = new Run(this, options)
     return this.#previous

@@ -31,28 +31,6 @@ export function isActorsWrite(statement: Statement, { profile, settings }: RunCo
   return !isRenewal(statement) && !isPeriodic(statement, profile)
 }
 
-/**
- * Returns whether a statement is the work of an actor that was taken to have ended, at a point which it has followed before.
- * Its run was then judged too early, so the search begins again, and waits longer there. `pid` is its process, if that is known.
- */
-export function learnFromLate(
-  statement: Statement,
-  pid: number | undefined,
-  context: RunContext,
-): boolean {
-  const { profile, settings } = context
-  const { kind, shape } = statement
-  const isRead = kind === 'read' && profile.regular.has(shape) && !profile.background.has(shape)
-  if (!isRead && !isActorsWrite(statement, context)) return false
-  const isLate = profile.endings.recordLate(
-    (ending) =>
-      ending.pid === (pid ?? ending.pid) && profile.thinkTimes.hasFollowed(ending.point, shape),
-    settings.settleMs,
-  )
-  if (isLate) profile.revise()
-  return isLate
-}
-
 /** Takes a statement that came while no request was in progress. */
 export function isLateWrite(statement: Statement, context: RunContext): boolean {
   const { profile } = context

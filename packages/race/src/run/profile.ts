@@ -37,7 +37,7 @@ export interface BackgroundStatement {
 /** What the runs so far have shown about the service. Statements are known by their shapes. */
 export class Profile {
   readonly thinkTimes: ThinkTimes = new ThinkTimes()
-  readonly endings: Endings
+  readonly endings: Endings = new Endings()
   readonly parallelPairs: ParallelPairs = new ParallelPairs()
   readonly background: Map<string, BackgroundStatement> = new Map()
   /** The steps that two runs of some order sent equally often. */
@@ -88,7 +88,6 @@ export class Profile {
 
   constructor(clock: Clock) {
     this.#clock = clock
-    this.endings = new Endings(clock)
   }
 
   /** It rises when earlier runs took the wrong statements for steps, so that the search must begin again. */

@@ -152,7 +152,10 @@ export class Quiescence {
     const waitMs = thinkTimes.waitMs(actor.point, this.#firstWaitMs(actor, gate))
     if (actor.owesResponse) return waitMs - elapsedMs
     // A slow timer that passes for the actor's next statement must not make the wait longer and longer.
-    return Math.max(Math.min(waitMs, 1.5 * settleMs), endings.waitMs(actor, settleMs)) - elapsedMs
+    return (
+      Math.max(Math.min(waitMs, 1.5 * settleMs), endings.mayContinue(actor) ? settleMs : 0) -
+      elapsedMs
+    )
   }
 
   /** Each new ending of a request is watched for long, because only a conflict or a fault may cause work after it. */
@@ -180,13 +183,12 @@ export class Quiescence {
   /** An actor without a command is now blocked in its process, or over. */
   #conclude(actor: Actor, gate: Gate): void {
     if (actor.open.length > 0 || actor.isSilent) return
-    const { profile, settings } = this.#run.context
-    const { thinkTimes, endings } = profile
+    const { thinkTimes, endings } = this.#run.context.profile
     const isNew =
       gate.replica.isRunning &&
       thinkTimes.recordSilence(actor.point, this.#firstWaitMs(actor, gate))
     if (isNew && actor.owesResponse) this.#run.progressAt = this.#clock.elapsed()
-    const wasAwaited = !actor.owesResponse && endings.recordEnd(actor, settings.settleMs)
+    const wasAwaited = !actor.owesResponse && endings.recordEnd(actor)
     const wasLong = (isNew || wasAwaited) && !gate.timers.hasPolledAgain(actor)
     if (wasLong && (actor.role === 'request' || actor.job !== undefined))
       this.#run.isExploratory = true

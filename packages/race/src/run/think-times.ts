@@ -36,10 +36,6 @@ export class ThinkTimes {
     return isFirst
   }
 
-  hasFollowed(point: string, next: string): boolean {
-    return this.#at(point).gaps.has(next)
-  }
-
   wasSilent(point: string): boolean {
     return this.#at(point).silenceMs !== undefined
   }

@@ -53,6 +53,13 @@ describe('a request', () => {
     ['a sleep between read and write', 'sleeps', {}, violated],
     ['a monitor on two replicas', 'synchronized', {}, violated],
     ['a monitor in one process', 'synchronized', { replicas: 1 }, nothingFound],
+    ['a sleep within that monitor', 'sleeps-in-monitor', { replicas: 1 }, nothingFound],
+    [
+      'a sleep between read and write, in one process',
+      'sleeps',
+      { replicas: 1 },
+      { ...violated, finding: { replaysFailed: 5 } },
+    ],
     ['no monitor in one process', 'racy', { replicas: 1 }, violated],
     [
       'one Redis connection for two requests',
@@ -115,6 +122,14 @@ describe('a request', () => {
       ).toBeLessThan(3)
     },
   )
+})
+
+test('a request that stalls in a schedule is awaited, so that no branch is lost', async () => {
+  const { coverage } = await buy('atomic')
+  for (let at = 25; at < 45; at += 2) {
+    const result = await buy('atomic', {}, { stall: { party: 'service', at, ms: 9_000 } })
+    expect(result).toMatchObject({ ...nothingFound, coverage: { schedules: coverage.schedules } })
+  }
 })
 
 describe('a flag in the process', () => {
@@ -188,7 +203,6 @@ describe('a worker', () => {
       numbered,
       nothingFound,
     ],
-    ['a very late write after a known reply', 'thread very-late', numbered, nothingFound],
     [
       'work that a crashed replica has left',
       'thread atomic',

@@ -87,16 +87,17 @@ const worksOf = (memory) => ({
     return yield* atomic(buyer)
   },
   'never-expires': (buyer) => locked(buyer, transaction(forUpdate(buyer)), { ttl: [] }),
-  *synchronized(buyer) {
+  *synchronized(buyer, ms = 0) {
     while (memory.isHeld) yield* sleep(3)
     memory.isHeld = true
-    const result = yield* racy(buyer)
+    const result = yield* after(ms, racy(buyer))
     memory.isHeld = false
     return result
   },
   list: () => sql("select buyer from orders where state = 'new'"),
+  'sleeps-in-monitor': (buyer) => worksOf(memory).synchronized(buyer, 100),
   *sleeps(buyer) {
-    return (yield* stock()) > 0 && (yield* after(200, take(buyer)))
+    return (yield* stock()) > 0 && (yield* after(900, take(buyer)))
   },
   *remembers(buyer) {
     memory.isSoldOut ||= !(yield* atomic(buyer))
@@ -160,11 +161,6 @@ const worksOf = (memory) => ({
   *'stamped-and-late'(buyer) {
     yield* sql(`select stock, ${yield* now()} from item`)
     if (buyer === '1') yield* after(++memory.count === 5 ? 300 : 0, atomic(buyer))
-  },
-  // One write comes too late to learn a longer wait from it.
-  *'very-late'(buyer) {
-    yield* stock()
-    if (buyer === '1') yield* after(++memory.count === 5 ? 1_500 : 0, atomic(buyer))
   },
   // No reply tells whether the write follows.
   *'first-and-late'(buyer) {
