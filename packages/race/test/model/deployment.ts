@@ -21,7 +21,10 @@ class Replica {
 
   constructor(index, world) {
     const { servers, broker, machine, thinkMs } = world
-    const [clock, serverClock] = ['service', 'servers'].map((party) => machine.clockOf(party))
+    const [clock, serverClock] = [
+      machine.clockOf('service', `replica ${index}`),
+      machine.clockOf('servers'),
+    ]
     Object.assign(this, { index, servers, broker, machine, thinkMs, clock, serverClock })
     this.#world = world
   }

@@ -127,7 +127,7 @@ describe('a request', () => {
 test('a request that stalls in a schedule is awaited, so that no branch is lost', async () => {
   const { coverage } = await buy('atomic')
   for (let at = 25; at < 45; at += 2) {
-    const result = await buy('atomic', {}, { stall: { party: 'service', at, ms: 9_000 } })
+    const result = await buy('atomic', {}, { stall: { party: 'replica 0', at, ms: 9_000 } })
     expect(result).toMatchObject({ ...nothingFound, coverage: { schedules: coverage.schedules } })
   }
 })

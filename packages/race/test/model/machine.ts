@@ -16,10 +16,10 @@ export class Machine {
     this.#stall = stall
   }
 
-  /** The clock of `search`, `servers` or `service`. Its sleeps do not end while that party is stalled. */
-  clockOf(party) {
+  /** The clock of `search`, `servers`, or `service` and `replica 0`. Its sleeps do not end while such a party is stalled. */
+  clockOf(...parties) {
     const time = this.#time
-    const isAffected = [party, 'machine'].includes(this.#stall?.party)
+    const isAffected = [...parties, 'machine'].includes(this.#stall?.party)
     const sleep = async (ms, options) => {
       await time.sleep(ms, options)
       if (time.elapsed() < this.#thawsAt) await time.sleep(this.#thawsAt - time.elapsed(), options)

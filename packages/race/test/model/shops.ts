@@ -214,11 +214,11 @@ const write = fc.constantFrom('blind', 'conditional')
 
 /** A thread pool or a batch behind a broker is a doubt even if it is correct, and an outbox takes the most time. */
 const carrierWeights = {
-  request: 24,
-  thread: 4,
-  list: 4,
+  request: 30,
+  thread: 5,
+  list: 5,
   'polled-list': 2,
-  broker: 6,
+  broker: 8,
   'single-consumer': 2,
   'thread-pool': 1,
   'batch-listener': 1,
@@ -246,14 +246,14 @@ export const designs = fc.oneof(
     weight: 1,
     arbitrary: plain({
       delay: weighted([
-        ['message', 6],
+        ['message', 14],
         ['sorted-set', 1],
         ['table', 1],
       ]),
       second: fc.constantFrom('payment', 'order'),
       write,
       expires: weighted([
-        [true, 9],
+        [true, 19],
         [false, 1],
       ]),
     }),

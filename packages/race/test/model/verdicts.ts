@@ -43,7 +43,7 @@ export const stalled = fc.tuple(designs, surroundings).chain(([design, around]) 
   const isAwaited =
     !/thread$|polled|outbox|job/.test(design.carrier) && !/set|table/.test(design.delay)
   const stall = fc.record({
-    party: fc.constantFrom('service', 'servers', 'machine'),
+    party: fc.constantFrom('replica 0', 'replica 1', 'service', 'servers', 'machine'),
     at: fc.integer({ min: 1, max: 200 }),
     ms: fc.integer({ min: 1, max: isAwaited ? requestTimeoutMs - 4_000 : settleMs - 500 }),
   })
