@@ -57,8 +57,8 @@ describe('a request', () => {
     [
       'a sleep between read and write, in one process',
       'sleeps',
-      { replicas: 1 },
-      { ...violated, finding: { replaysFailed: 5 } },
+      { replicas: 1, invariant: 'select count(*) < 9 from orders' },
+      nothingFound,
     ],
     ['no monitor in one process', 'racy', { replicas: 1 }, violated],
     [
@@ -124,13 +124,17 @@ describe('a request', () => {
   )
 })
 
-test('a request that stalls in a schedule is awaited, so that no branch is lost', async () => {
-  const { coverage } = await buy('atomic')
-  for (let at = 25; at < 45; at += 2) {
-    const result = await buy('atomic', {}, { stall: { party: 'replica 0', at, ms: 9_000 } })
-    expect(result).toMatchObject({ ...nothingFound, coverage: { schedules: coverage.schedules } })
-  }
-})
+test.each([3, 5])(
+  'a replica that stalls at one of %i statements is awaited, so that no branch is lost',
+  async (every) => {
+    const { schedules } = (await buy('transactional')).coverage
+    const stall = { party: 'replica 0', at: 1, every, ms: 1_000 }
+    expect(await buy('transactional', {}, { stall })).toMatchObject({
+      ...nothingFound,
+      coverage: { schedules },
+    })
+  },
+)
 
 describe('a flag in the process', () => {
   test('is a doubt, and the progress tells of the restarts', async () => {

@@ -10,7 +10,7 @@ export class Machine {
   #events = 0
   #thawsAt = 0
 
-  /** With a `stall`, its `party` stands still for `ms` from the statement with the number `at`. `machine` means all parties. */
+  /** With a `stall`, its `party` stands still for `ms` from the statement with the number `at`, and again after `every` so many. `machine` means all parties. */
   constructor({ seed = 1, stall }) {
     this.#state = seed
     this.#stall = stall
@@ -32,7 +32,9 @@ export class Machine {
   }
 
   onStatement() {
-    if (++this.#events === this.#stall?.at) this.#thawsAt = this.#time.elapsed() + this.#stall.ms
+    const { at, every = Infinity, ms } = this.#stall ?? {}
+    if (++this.#events >= at && (this.#events - at) % every === 0)
+      this.#thawsAt = this.#time.elapsed() + ms
   }
 
   /** Between half of `ms` and one and a half times it. */
