@@ -124,17 +124,16 @@ describe('a request', () => {
   )
 })
 
-test.each([3, 5])(
-  'a replica that stalls at one of %i statements is awaited, so that no branch is lost',
-  async (every) => {
-    const { schedules } = (await buy('transactional')).coverage
-    const stall = { party: 'replica 0', at: 1, every, ms: 1_000 }
-    expect(await buy('transactional', {}, { stall })).toMatchObject({
-      ...nothingFound,
-      coverage: { schedules },
-    })
-  },
-)
+test('a replica that keeps stalling in the schedules is awaited, so that no branch is lost', async () => {
+  const file = { invariant: 'select count(*) < 9 from orders', bound: 1 }
+  const { schedules } = (await buy('gives-up', file)).coverage
+  // It begins too late for the serial runs to teach a longer wait.
+  const stall = { party: 'replica 0', at: 49, every: 3, ms: 3_000 }
+  expect(await buy('gives-up', file, { stall })).toMatchObject({
+    ...nothingFound,
+    coverage: { schedules },
+  })
+})
 
 describe('a flag in the process', () => {
   test('is a doubt, and the progress tells of the restarts', async () => {

@@ -51,7 +51,7 @@ export const stalled = fc.tuple(designs, surroundings).chain(([design, around]) 
 })
 
 export async function expectStallIsHarmless({ design, around, stall }, machine) {
-  const calm = await expectSoundVerdict(design, around, machine)
+  const calm = await expectSoundVerdict(design, around, { ...machine, slowRequests: 0 })
   const { verdict, elapsedMs } = await expectSoundVerdict(design, around, { ...machine, stall })
   // Time that is lost can be missing at the end.
   if (Math.max(elapsedMs, calm.elapsedMs) < timeLimitMs) expect(verdict).toBe(calm.verdict)
