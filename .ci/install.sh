@@ -3,7 +3,7 @@
 # What a test needs and does not find on the machine fails instead of being skipped.
 export LOCKSTEP_REQUIRE=chromium,postgres,pgbouncer,mariadb,redis,zookeeper,etcd,etcdctl,setpriv
 LOCKSTEP_REQUIRE+=,kazoo,curator,maven,java,python
-LOCKSTEP_REQUIRE+=,nginx,openssl,rabbitmq
+LOCKSTEP_REQUIRE+=,nginx,openssl,rabbitmq,h2spec
 # The same engine as Chromium's, without the cost of a window for each page.
 export LOCKSTEP_CHROMIUM=/usr/bin/chromium-headless-shell
 # A build is too short to gain from the optimizing compiler.
@@ -47,6 +47,11 @@ if ! is_at_least 3.10 mvn --batch-mode --version; then
   debian+=(maven)
   PATH=$scratch/apache-maven-$maven/bin:$PATH
 fi
+# Debian's Go is too old. An older one from conda-forge downloads the version that go.mod names.
+is_at_least 1.27 go version || conda+=(go-nocgo)
+# The programs that are built here, or picked from conda's folder.
+mkdir "$scratch/bin"
+PATH=$scratch/bin:$PATH
 
 install_debian() {
   dpkg -s "${debian[@]}" >/dev/null 2>&1 && return
@@ -68,6 +73,12 @@ install_maven() {
   tar -xzf "$scratch/apache-maven-$maven-bin.tar.gz" -C "$scratch"
 }
 
+# The conformance tests of HTTP/2.
+install_h2spec() {
+  [ ! -e "$scratch/conda/bin/go" ] || ln -s "$scratch/conda/bin/go" "$scratch/bin"
+  CGO_ENABLED=0 GOBIN=$scratch/bin go -C .ci/h2spec install tool
+}
+
 # The programs are installed in the background, until `await_programs`.
 install_and_build() {
   if ((${#conda[@]} > 0)) && ! command -v micromamba >/dev/null; then
@@ -87,4 +98,5 @@ await_programs() {
   step await debian
   step await conda
   [ -z "$maven" ] || step install_maven
+  step install_h2spec
 }

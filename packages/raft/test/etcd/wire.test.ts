@@ -4,7 +4,6 @@ import * as fc from 'fast-check'
 import protobuf from 'protobufjs'
 import { expect, test } from 'vitest'
 import { grpcMethod, type Method } from '../../src/node/etcd/service/methods.ts'
-import { AuthorityFilter } from '../../src/node/etcd/wire/authority.ts'
 import {
   FrameSplitter,
   framed,
@@ -61,43 +60,6 @@ test('messages are the same however the body is cut into chunks', async () => {
       const frames = Buffer.concat(texts.map((text) => framed(Buffer.from(text))))
       expect(split(new FrameSplitter(1e6), frames, cuts)).toEqual(texts)
       expect(split(new JsonSplitter(1e6), Buffer.from(texts.join(gap) + gap), cuts)).toEqual(texts)
-    }),
-  )
-})
-
-test('only the authority of a connection is replaced, however its bytes are cut into chunks', async () => {
-  const frame = (type: number, flags: number, ...payload: readonly number[]) =>
-    Buffer.of(0, payload.length >> 8, payload.length & 0xff, type, flags, 0, 0, 0, 1, ...payload)
-  const body = (authority: string, noise: Uint8Array) => {
-    const block = [
-      0x3f,
-      0xe1,
-      0x1f,
-      0x83,
-      0x40,
-      1,
-      0x41,
-      1,
-      0x41,
-      0x41,
-      authority.length,
-      ...Buffer.from(authority),
-      0x86,
-    ]
-    const frames = [
-      frame(0, 0, ...noise),
-      frame(1, 4, ...block),
-      frame(1, 0x2c, 2, 0x41, 1, 0, 0, 9, ...block, 0, 0),
-    ]
-    return Buffer.concat([Buffer.alloc(24, 1), ...frames])
-  }
-  await fc.assert(
-    fc.property(fc.uint8Array(), fc.array(fc.nat(200)), (noise, cuts) => {
-      const [filter, sent] = [new AuthorityFilter(), body('http://host:2379', noise)]
-      const places = [0, ...cuts.toSorted((a, b) => a - b)]
-      const passed = places.map((from, at) => filter.push(sent.subarray(from, places[at + 1])))
-      expect(Buffer.concat(passed)).toEqual(body('a', noise))
-      expect(filter.push(frame(1, noise[0] ?? 0, ...noise)).length).toBeGreaterThanOrEqual(9)
     }),
   )
 })

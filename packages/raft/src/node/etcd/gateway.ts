@@ -5,6 +5,7 @@ import { assert, type Milliseconds } from '@lockstep/process'
 import { StoreNode } from '../../store/node.ts'
 import { checkQuota } from './memory.ts'
 import type { ServerState } from './server/call.ts'
+import { Connections } from './server/connection.ts'
 import { Listener } from './server/listener.ts'
 import { LockQueues } from './service/lock-queues.ts'
 import { Member } from './service/member.ts'
@@ -47,7 +48,8 @@ export class EtcdServer {
     const messageBytesMax = node.config.entryBytesMax + overheadBytes
     const member = new Member(gatewayNode, node)
     const lockQueues = new LockQueues(member, warn)
-    this.#state = { member, watchScheduler, lockQueues, calls: new Set(), messageBytesMax, warn }
+    const connections = new Connections()
+    this.#state = { member, watchScheduler, lockQueues, connections, messageBytesMax, warn }
     this.#gatewayNode = gatewayNode
     node.observe(() => watchScheduler.poll())
     this.#timers = [
@@ -77,15 +79,16 @@ export class EtcdServer {
   }
 
   async #close(): Promise<void> {
-    const { calls, member, lockQueues } = this.#state
+    const { connections, member, lockQueues } = this.#state
     for (const timer of this.#timers) clearInterval(timer)
     member.node.observe(undefined)
-    for (const call of calls) if (call.method.isLongLived) call.end(etcdError('closed'))
+    for (const call of connections.calls())
+      if (call.method.isLongLived) call.end(etcdError('closed'))
     for (const listener of this.#listeners) listener.drain()
     const deadline = performance.now() + drainMs
     // The last responses need a turn to be flushed.
     for (let isIdle = false; !isIdle && performance.now() < deadline; await sleep(5)) {
-      isIdle = calls.size === 0 && lockQueues.isIdle
+      isIdle = connections.calls().length === 0 && lockQueues.isIdle
     }
     await member.close()
     for (const listener of this.#listeners) listener.destroy()
@@ -93,20 +96,20 @@ export class EtcdServer {
 
   /** Ends the streams of a partitioned or removed member, whose watchers' caches would silently go stale. */
   #tick(): void {
-    const { member, calls } = this.#state
+    const { member, connections } = this.#state
     const { isStarting } = member
     member.tick()
     if (member.isNonMember)
-      for (const call of calls) if (call.method.isLongLived) call.end(notAMember())
-    if (isStarting) for (const call of calls) call.awaitFirstLeader()
+      for (const call of connections.calls()) if (call.method.isLongLived) call.end(notAMember())
+    if (isStarting) for (const call of connections.calls()) call.awaitFirstLeader()
     if (this.#holdsWatches && member.hasCaughtUp) {
       this.#holdsWatches = false
-      for (const call of calls) call.resume()
+      for (const call of connections.calls()) call.resume()
     }
     this.#leaderlessTicks = member.hasLeader || isStarting ? 0 : this.#leaderlessTicks + 1
     const timeoutMs = leaderlessTimeouts * member.node.config.electionTimeoutMinMs
     if (this.#leaderlessTicks * tickMs < timeoutMs) return
-    for (const call of calls) {
+    for (const call of connections.calls()) {
       if (call.method.isLongLived && call.requiresLeader) call.end(etcdError('not-leader'))
     }
   }

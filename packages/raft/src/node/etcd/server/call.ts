@@ -1,20 +1,19 @@
-import type { Readable, Writable } from 'node:stream'
 import type { GatewayNode } from '@lockstep/host'
 import type { Milliseconds } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
-import type { Channel, Handler, LongResponse } from '../service/channel.ts'
+import type { Stream, StreamListener } from '../../http2/stream.ts'
+import type { Handler, LongResponse } from '../service/channel.ts'
 import type { Method } from '../service/methods.ts'
 import type { Service } from '../service/service.ts'
-import type { Splitter } from '../wire/framing.ts'
+import { ChunkBuffer, type Splitter } from '../wire/framing.ts'
 import { deadlineExceeded, etcdError, invalid, notAMember, StatusError } from '../wire/status.ts'
-import type { Connection } from './connection.ts'
+import type { Connection, Connections, OpenCall } from './connection.ts'
 import { requestText } from './request-text.ts'
 import { writtenRanges } from './written-ranges.ts'
 
 /** The transport of one call: gRPC or JSON. */
 export interface Transport {
-  readonly input: Readable
-  readonly output: Writable
+  readonly stream: Stream
   readonly splitter: Splitter
   /** The default request for an empty body, if there is one. */
   readonly defaultRequest?: Buffer
@@ -27,34 +26,39 @@ export interface Transport {
   /** Writes a response incrementally, a little with each step of the iterator. */
   writeInParts(response: LongResponse): Iterator<void>
   end(error: StatusError | undefined): void
-  /** Ends the call, and drops what the client has not read. */
-  abort(): void
 }
 
 /** The state shared by all calls of one gateway. */
 export interface ServerState extends Service {
-  readonly calls: Set<Call>
+  readonly connections: Connections
   /** The size limit of a request, in protobuf. */
   readonly messageBytesMax: number
   readonly warn: GatewayNode['warn']
 }
 
+/** How much of a call's backlog is split into messages at a time. */
+const backlogStepBytes = 16 * 1024
+
 /** One call from its first byte to its end. It reads requests only as fast as the client reads responses. */
-export class Call implements Channel {
+export class Call implements OpenCall, StreamListener {
   readonly method: Method
   readonly timeoutMs: Milliseconds
   readonly deadline: Milliseconds
   readonly requiresLeader: boolean
+  readonly handler: Handler
   readonly #state: ServerState
   readonly #connection: Connection
   readonly #transport: Transport
-  readonly #handler: Handler
   /** The messages that wait for the handler, the next one last. */
   #waiting: Buffer[] = []
+  /** What has arrived while messages were waiting. The pause of the stream bounds it. */
+  #backlog: ChunkBuffer | undefined
   #requestBytes = 0
   #bufferedBytes = 0
   #input: 'empty' | 'open' | 'ended' | 'finished' = 'empty'
   #hasEnded = false
+  /** An ended call may still have unread responses, and a closed one has none. */
+  #isClosed = false
   /** Set while the call waits for the first leader of a member that has just started. */
   #heldUntil: Milliseconds | undefined
   /** Continues a long response, once the client has read or the call has ended. */
@@ -70,17 +74,12 @@ export class Call implements Channel {
     this.#state = state
     this.#connection = connection
     this.#transport = transport
-    this.#handler = method.open(state, this)
+    this.handler = method.open(state, this)
   }
 
   start(): void {
-    const { input, output } = this.#transport
-    this.#state.calls.add(this)
-    this.#connection.calls.set(this, this.#handler)
-    input.on('data', (chunk: Buffer) => this.#guarded(() => this.#onData(chunk)))
-    input.on('end', () => this.#guarded(() => this.#inputEnded()))
-    output.on('close', () => this.#closed())
-    if (this.method.isStream) output.on('drain', () => this.#guarded(() => this.#drained()))
+    this.#connection.calls.add(this)
+    this.#transport.stream.listen(this)
     const { member } = this.#state
     if (member.isNonMember) return this.end(notAMember())
     if (this.timeoutMs === 0) return this.end(deadlineExceeded())
@@ -104,21 +103,23 @@ export class Call implements Channel {
   }
 
   get isCongested(): boolean {
-    return this.#transport.output.writableNeedDrain
+    return this.#transport.stream.isCongested
   }
 
   send(response: object): void {
-    this.#guarded(() => {
-      if (this.#connection.isFull) return this.abort()
+    if (this.#hasEnded) return
+    if (this.#connection.isFull) return this.abort()
+    try {
       this.#transport.write(response)
       this.#updateBufferedBytes()
-    })
+    } catch (error) {
+      this.end(error)
+    }
   }
 
   async sendInParts(response: LongResponse): Promise<void> {
     const steps = this.#transport.writeInParts(response)
     const step = (): boolean => !this.#hasEnded && steps.next().done !== true
-    this.#transport.output.on('drain', () => this.#unblock?.())
     while (await this.#state.member.reads.run(this, step)) {
       if (this.#hasEnded) return
       this.#updateBufferedBytes()
@@ -144,48 +145,79 @@ export class Call implements Channel {
       method: this.method.name,
     })
     this.#finish('not read')
-    this.#transport.abort()
+    this.#transport.stream.abort()
   }
 
   resume(): void {
     this.#guarded(() => this.#proceed())
   }
 
-  #onData(chunk: Buffer): void {
-    if (this.#connection.isFull) throw etcdError('overloaded')
-    const messages = this.#transport.splitter.push(chunk)
-    for (const message of messages) this.#requestBytes += message.length
-    if (messages.length > 0) {
-      this.#input = 'open'
-      this.#waiting = messages.toReversed().concat(this.#waiting)
-    }
-    this.#proceed()
+  onData(chunk: Buffer): void {
+    this.#guarded(() => {
+      if (this.#connection.isFull) throw etcdError('overloaded')
+      if (this.#waiting.length === 0) this.#split(chunk)
+      else (this.#backlog ??= new ChunkBuffer()).add(chunk)
+      this.#proceed()
+    })
   }
 
-  #inputEnded(): void {
-    const { splitter, defaultRequest } = this.#transport
-    if (splitter.bufferedBytes > 0) throw invalid('the body ends within a message')
-    if (this.#input === 'empty' && defaultRequest !== undefined) this.#onData(defaultRequest)
-    this.#input = 'ended'
-    this.#proceed()
+  onEnd(): void {
+    this.#guarded(() => {
+      const { splitter, defaultRequest } = this.#transport
+      const isEmpty = this.#input === 'empty' && splitter.bufferedBytes === 0
+      if (isEmpty && defaultRequest !== undefined) this.#split(defaultRequest)
+      this.#input = 'ended'
+      this.#proceed()
+    })
   }
 
-  #drained(): void {
-    this.#handler.drained?.()
-    this.#proceed()
-  }
-
-  #proceed(): void {
-    if (this.#heldUntil !== undefined) return this.#updateBufferedBytes()
-    while (this.#waiting.length > 0 && !this.isCongested && this.#handler.isBusy !== true) {
-      this.#receive(this.#waiting.pop() as Buffer)
-    }
+  onDrain(): void {
     this.#updateBufferedBytes()
-    if (this.#waiting.length > 0) return void this.#transport.input.pause()
-    this.#transport.input.resume()
-    if (this.#input !== 'ended') return
+    this.#guarded(() => {
+      this.#unblock?.()
+      if (this.method.isStream) this.handler.drained?.()
+      this.#proceed()
+    })
+  }
+
+  onClose(): void {
+    if (!this.#hasEnded) this.#finish('canceled')
+    this.#isClosed = true
+    this.#updateBufferedBytes()
+  }
+
+  #split(chunk: Buffer): void {
+    this.#waiting = this.#transport.splitter.push(chunk).toReversed()
+    for (const message of this.#waiting) this.#requestBytes += message.length
+    if (this.#input === 'empty' && this.#waiting.length > 0) this.#input = 'open'
+  }
+
+  /** Hands the handler as many requests as it takes, and then the end of the input. */
+  #proceed(): void {
+    const { stream, splitter } = this.#transport
+    while (this.#hasWaitingMessage() && this.#takesRequests)
+      this.#receive(this.#waiting.pop() as Buffer)
+    this.#updateBufferedBytes()
+    if (this.#hasEnded) return
+    if (this.#waiting.length > 0) return stream.pause()
+    stream.resume()
+    if (this.#input !== 'ended' || this.#heldUntil !== undefined) return
+    if (splitter.bufferedBytes > 0) throw invalid('the body ends within a message')
     this.#input = 'finished'
-    this.#handler.finished?.()
+    this.handler.finished?.()
+  }
+
+  get #takesRequests(): boolean {
+    return this.#heldUntil === undefined && !this.isCongested && this.handler.isBusy !== true
+  }
+
+  #hasWaitingMessage(): boolean {
+    while (this.#waiting.length === 0 && this.#backlog !== undefined) {
+      const backlog = this.#backlog
+      if (backlog.length <= backlogStepBytes) this.#backlog = undefined
+      this.#split(backlog.take(Math.min(backlog.length, backlogStepBytes)))
+    }
+    return this.#waiting.length > 0
   }
 
   #receive(message: Buffer): void {
@@ -199,31 +231,24 @@ export class Call implements Channel {
       this.#requestBytes -= message.length
       reportOutcome?.('OK')
     } else this.#reportOutcome = reportOutcome
-    this.#handler.receive(request as never)
+    this.handler.receive(request as never)
   }
 
   #updateBufferedBytes(): void {
-    const { splitter, output } = this.#transport
-    this.#setBufferedBytes(splitter.bufferedBytes + this.#requestBytes + output.writableLength)
-  }
-
-  #setBufferedBytes(bytes: number): void {
-    this.#connection.bufferedBytes += bytes - this.#bufferedBytes
+    const { splitter, stream } = this.#transport
+    const inputBytes = (this.#backlog?.length ?? 0) + splitter.bufferedBytes + this.#requestBytes
+    const bytes = this.#isClosed ? 0 : inputBytes + stream.unsentBytes
+    this.#connection.addBufferedBytes(bytes - this.#bufferedBytes)
     this.#bufferedBytes = bytes
-  }
-
-  #closed(): void {
-    if (!this.#hasEnded) this.#finish('canceled')
-    this.#setBufferedBytes(0)
   }
 
   #finish(outcome: string): void {
     this.#hasEnded = true
-    this.#waiting = []
+    this.#waiting.length = 0
+    this.#backlog = undefined
     this.#unblock?.()
-    this.#state.calls.delete(this)
     this.#connection.calls.delete(this)
-    this.#handler.closed?.()
+    this.handler.closed?.()
     this.#reportOutcome?.(outcome)
   }
 

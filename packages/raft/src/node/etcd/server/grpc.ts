@@ -1,6 +1,9 @@
 /** gRPC on a stream of HTTP/2, as grpc/doc/PROTOCOL-HTTP2.md describes it. */
-import { constants, type IncomingHttpHeaders, type ServerHttp2Stream } from 'node:http2'
 import type { Milliseconds } from '@lockstep/process'
+import { type HeaderList, headerListOf } from '../../http2/field.ts'
+import { headerIn, type RequestHead } from '../../http2/request-head.ts'
+import type { SlowPing } from '../../http2/session.ts'
+import type { Stream } from '../../http2/stream.ts'
 import type { LongResponse } from '../service/channel.ts'
 import { grpcMethod, type Method } from '../service/methods.ts'
 import { FrameSplitter, framed, type Splitter } from '../wire/framing.ts'
@@ -8,9 +11,10 @@ import { codes, StatusError } from '../wire/status.ts'
 import { Call, type ServerState, type Transport } from './call.ts'
 import type { Connection } from './connection.ts'
 
-const head = { ':status': 200, 'content-type': 'application/grpc' }
-const beforeTrailers = { waitForTrailers: true, sendDate: false }
-const success = { 'grpc-status': '0' }
+const grpcType = 'application/grpc'
+const headerFields = { ':status': '200', 'content-type': grpcType }
+const headers = headerListOf(headerFields, { isFrequent: true })
+const success = headerListOf(statusFieldsOf(undefined), { isFrequent: true })
 const unitsMs: Readonly<Record<string, Milliseconds>> = {
   H: 3_600_000,
   M: 60_000,
@@ -20,36 +24,46 @@ const unitsMs: Readonly<Record<string, Milliseconds>> = {
   n: 1e-6,
 }
 
+/**
+ * grpc-go sizes its windows by what arrives between this ping and its acknowledgement. It sends the next one with the
+ * next response, which would double the writes of both sides for small calls. A later acknowledgement only makes it
+ * choose larger windows. Its keep-alive pings have another payload.
+ */
+export const bandwidthPing: SlowPing = {
+  payload: Buffer.of(2, 4, 16, 16, 9, 14, 7, 7),
+  delayMs: 50,
+}
+
+/** Whether a request is a call of gRPC. A web page cannot make one. */
+export function isGrpc(head: RequestHead): boolean {
+  const isOfType = headerIn(head, 'content-type')?.startsWith(grpcType) === true
+  return isOfType && headerIn(head, 'origin') === undefined
+}
+
 export function serveGrpc(
   state: ServerState,
   connection: Connection,
-  stream: ServerHttp2Stream,
-  headers: IncomingHttpHeaders,
+  head: RequestHead,
+  stream: Stream,
 ): void {
-  const method = grpcMethod(headers[':path'] ?? '')
-  if (method instanceof StatusError) return refuse(stream, method)
-  new Call(state, connection, method, new GrpcTransport(state, method, stream, headers)).start()
+  const method = grpcMethod(head.path)
+  if (method instanceof StatusError) return stream.end(trailersOnly(method))
+  new Call(state, connection, method, new GrpcTransport(state, method, head, stream)).start()
 }
 
 class GrpcTransport implements Transport {
-  readonly input: ServerHttp2Stream
-  readonly output: ServerHttp2Stream
+  readonly stream: Stream
   readonly splitter: Splitter
   readonly timeoutMs: Milliseconds | undefined
   readonly requiresLeader: boolean
   readonly #method: Method
+  #hasResponded = false
 
-  constructor(
-    state: ServerState,
-    method: Method,
-    stream: ServerHttp2Stream,
-    headers: IncomingHttpHeaders,
-  ) {
-    this.input = stream
-    this.output = stream
+  constructor(state: ServerState, method: Method, head: RequestHead, stream: Stream) {
+    this.stream = stream
     this.splitter = new FrameSplitter(state.messageBytesMax)
-    this.timeoutMs = timeoutIn(headers['grpc-timeout'])
-    this.requiresLeader = headers['hasleader'] === 'true'
+    this.timeoutMs = parseTimeout(headerIn(head, 'grpc-timeout') ?? '')
+    this.requiresLeader = headerIn(head, 'hasleader') === 'true'
     this.#method = method
   }
 
@@ -78,42 +92,30 @@ class GrpcTransport implements Transport {
   }
 
   #writeBytes(bytes: Uint8Array): void {
-    const stream = this.output
-    if (stream.closed || stream.destroyed) return
-    if (!stream.headersSent) stream.respond(head, beforeTrailers)
-    stream.write(bytes)
+    if (!this.#hasResponded) this.stream.respond(headers)
+    this.#hasResponded = true
+    this.stream.write(bytes)
   }
 
   end(error: StatusError | undefined): void {
-    const stream = this.output
-    if (stream.closed || stream.destroyed) return
-    if (!stream.headersSent) return refuse(stream, error)
-    stream.once('wantTrailers', () => stream.sendTrailers(trailersOf(error)))
-    stream.end()
-    stream.resume()
-  }
-
-  abort(): void {
-    this.output.close(constants.NGHTTP2_ENHANCE_YOUR_CALM)
+    if (!this.#hasResponded) this.stream.end(trailersOnly(error))
+    else this.stream.end(error === undefined ? success : headerListOf(statusFieldsOf(error)))
   }
 }
 
-/** Ends a call that has no response, and drops the rest of its request. */
-function refuse(stream: ServerHttp2Stream, error: StatusError | undefined): void {
-  if (stream.closed || stream.destroyed) return
-  stream.respond({ ...head, ...trailersOf(error) }, { endStream: true })
-  stream.resume()
+/** The whole response of a call that ends without a message. */
+function trailersOnly(error: StatusError | undefined): HeaderList {
+  return headerListOf({ ...headerFields, ...statusFieldsOf(error) })
 }
 
-function trailersOf(error: StatusError | undefined): Record<string, string> {
-  if (error === undefined) return success
+function statusFieldsOf(error: StatusError | undefined): Record<string, string> {
+  if (error === undefined) return { 'grpc-status': '0' }
   const message = error.message.toWellFormed().replace(/[^ -$&-~]/gu, encodeURIComponent)
   return { 'grpc-status': String(codes[error.code]), 'grpc-message': message }
 }
 
-function timeoutIn(header: unknown): Milliseconds | undefined {
-  const [, digits, unit = ''] =
-    (typeof header === 'string' && /^(\d{1,8})([HMSmun])$/.exec(header)) || []
-  const unitMs = unitsMs[unit]
-  return unitMs === undefined ? undefined : Math.floor(Number(digits) * unitMs)
+function parseTimeout(header: string): Milliseconds | undefined {
+  if (!/^\d{1,8}[HMSmun]$/.test(header)) return undefined
+  const unitMs = unitsMs[header.charAt(header.length - 1)] as Milliseconds
+  return Math.floor(Number.parseInt(header, 10) * unitMs)
 }

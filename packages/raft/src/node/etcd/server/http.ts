@@ -1,6 +1,7 @@
 /** etcd's JSON gateway, `/version` and the probes, over HTTP/1.1 or HTTP/2. */
-import type { IncomingHttpHeaders } from 'node:http'
-import type { Readable, Writable } from 'node:stream'
+import { headerListOf } from '../../http2/field.ts'
+import { headerIn, type RequestHead } from '../../http2/request-head.ts'
+import type { Stream } from '../../http2/stream.ts'
 import type { LongResponse } from '../service/channel.ts'
 import { jsonMethod, type Method } from '../service/methods.ts'
 import { probe, type ProbeResponse } from '../service/probes.ts'
@@ -12,18 +13,7 @@ import { type CodeName, codes, StatusError } from '../wire/status.ts'
 import { Call, type ServerState, type Transport } from './call.ts'
 import type { Connection } from './connection.ts'
 
-/** A request and its response, in either version of HTTP. */
-export interface Exchange {
-  readonly method: string
-  readonly url: string
-  readonly headers: IncomingHttpHeaders
-  readonly input: Readable
-  readonly output: Writable
-  /** Sends the status and the headers. */
-  readonly begin: (status: number, headers: Readonly<Record<string, string>>) => void
-}
-
-const json = { 'content-type': 'application/json' }
+const jsonType = 'application/json'
 const statuses: Readonly<Record<CodeName, number>> = {
   unknown: 500,
   invalidArgument: 400,
@@ -38,53 +28,52 @@ const statuses: Readonly<Record<CodeName, number>> = {
   unavailable: 503,
 }
 
-export function serveHttp(state: ServerState, connection: Connection, exchange: Exchange): void {
-  const [path = '', query] = exchange.url.split('?')
+export function serveHttp(
+  state: ServerState,
+  connection: Connection,
+  head: RequestHead,
+  stream: Stream,
+): void {
+  const [path = '', query] = head.path.split('?')
   // Otherwise any web site could write to a port on the loopback address through its visitors.
-  if (exchange.headers.origin !== undefined) {
+  if (headerIn(head, 'origin') !== undefined) {
     return refuse(
-      exchange,
+      stream,
       new StatusError('permissionDenied', 'lockstep: requests of web pages are refused'),
     )
   }
   if (path === '/version')
-    return respond(exchange, 200, { etcdserver: etcdVersion, etcdcluster: '3.5.0' })
+    return respond(stream, 200, { etcdserver: etcdVersion, etcdcluster: '3.5.0' })
   const report = probe(state.member, path, query)
-  if (report !== undefined) return void serveProbe(exchange, report)
+  if (report !== undefined) return void report.then((response) => sendWhole(stream, response))
   const method = jsonMethod(path)
-  if (method instanceof StatusError) return refuse(exchange, method)
-  if (exchange.method !== 'POST') {
-    return refuse(exchange, new StatusError('unimplemented', 'Method Not Allowed'), 405)
+  if (method instanceof StatusError) return refuse(stream, method)
+  if (head.method !== 'POST') {
+    return refuse(stream, new StatusError('unimplemented', 'Method Not Allowed'), 405)
   }
-  new Call(state, connection, method, transportOf(state, method, exchange)).start()
+  new Call(state, connection, method, transportOf(state, method, head, stream)).start()
 }
 
-async function serveProbe(exchange: Exchange, report: Promise<ProbeResponse>): Promise<void> {
-  const { status, type, body } = await report
-  if (exchange.output.destroyed) return
-  exchange.begin(status, { 'content-type': type })
-  exchange.output.end(body)
-  exchange.input.resume()
-}
-
-function transportOf(state: ServerState, method: Method, exchange: Exchange): Transport {
-  const { input, output, headers } = exchange
+function transportOf(
+  state: ServerState,
+  method: Method,
+  head: RequestHead,
+  stream: Stream,
+): Transport {
   let hasBegun = false
   const writeText = (text: string): void => {
-    if (output.destroyed) return
-    if (!hasBegun) exchange.begin(200, json)
+    if (!hasBegun) begin(stream, 200, jsonType)
     hasBegun = true
-    output.write(text)
+    stream.write(Buffer.from(text))
   }
   const writeLine = (document: object): void => writeText(`${JSON.stringify(document)}\n`)
   return {
-    input,
-    output,
+    stream,
     // base64 takes four characters for three bytes.
     splitter: new JsonSplitter(Math.ceil((state.messageBytesMax * 4) / 3)),
     ...(!method.isStream && { defaultRequest: Buffer.from('{}') }),
     timeoutMs: undefined,
-    requiresLeader: headers['grpc-metadata-hasleader'] === 'true',
+    requiresLeader: headerIn(head, 'grpc-metadata-hasleader') === 'true',
     decode: (message) => decodeJson(method.request, message),
     write: (response) => {
       const result = method.response.json(response)
@@ -94,15 +83,13 @@ function transportOf(state: ServerState, method: Method, exchange: Exchange): Tr
       for (const text of jsonInParts(method.response, response)) yield writeText(text)
     },
     end: (error) => {
-      if (error !== undefined && !hasBegun) return refuse(exchange, error)
+      if (error !== undefined && !hasBegun) return refuse(stream, error)
       if (error !== undefined) {
         const { code, message } = error
         writeLine({ error: { grpc_code: codes[code], http_code: statuses[code], message } })
-      } else if (!hasBegun) exchange.begin(200, json)
-      output.end()
-      input.resume()
+      } else if (!hasBegun) begin(stream, 200, jsonType)
+      stream.end()
     },
-    abort: () => output.destroy(),
   }
 }
 
@@ -119,16 +106,23 @@ function* jsonInParts(codec: Codec, { head, field, parts }: LongResponse): Gener
 }
 
 function refuse(
-  exchange: Exchange,
+  stream: Stream,
   { code, message }: StatusError,
   status: number = statuses[code],
 ): void {
-  respond(exchange, status, { error: message, message, code: codes[code] })
+  respond(stream, status, { error: message, message, code: codes[code] })
 }
 
-function respond({ input, output, begin }: Exchange, status: number, document: object): void {
-  if (output.destroyed) return
-  begin(status, json)
-  output.end(JSON.stringify(document))
-  input.resume()
+function respond(stream: Stream, status: number, document: object): void {
+  sendWhole(stream, { status, type: jsonType, body: JSON.stringify(document) })
+}
+
+function sendWhole(stream: Stream, { status, type, body }: ProbeResponse): void {
+  begin(stream, status, type)
+  stream.write(Buffer.from(body))
+  stream.end()
+}
+
+function begin(stream: Stream, status: number, type: string): void {
+  stream.respond(headerListOf({ ':status': String(status), 'content-type': type }))
 }

@@ -1,39 +1,26 @@
-import { createServer as createHttp1 } from 'node:http'
-import {
-  type Http2Session,
-  type IncomingHttpHeaders,
-  performServerHandshake,
-  type ServerHttp2Stream,
-} from 'node:http2'
 import { createServer, type Server, type Socket } from 'node:net'
 import { createServer as createTlsServer, type Server as TlsServer, type TLSSocket } from 'node:tls'
 import { type GatewayNode, isAdmitted, listeningOptions, type TlsOptions } from '@lockstep/host'
 import { followRenewals, listenOn } from '@lockstep/host/internal'
 import type { Milliseconds } from '@lockstep/process'
+import { Session } from '../../http2/session.ts'
 import type { ServerState } from './call.ts'
-import { bufferedBytesMax, Connection } from './connection.ts'
-import { withAuthorityFilter } from './filtered-socket.ts'
-import { serveGrpc } from './grpc.ts'
+import { Connection } from './connection.ts'
+import { bandwidthPing, isGrpc, serveGrpc } from './grpc.ts'
 import { serveHttp } from './http.ts'
+import { headOf, Http1Stream } from './http1-stream.ts'
+
+// Importing this module would also load Node's HTTP client, which costs megabytes.
+const { createServer: createHttp1 } = process.getBuiltinModule('node:http')
 
 const connectionsMax = 4096
 /** The timeout for a new connection's handshake and first bytes. */
 const handshakeTimeoutMs: Milliseconds = 10_000
 /** The TCP keep-alive delay, so that the watches of a dead host are eventually closed. */
 const keepAliveMs: Milliseconds = 30_000
-const windowBytes = 1024 * 1024
 
 /** As in etcd, an idle connection stays, and the body of a stream may take any time. */
 const http1Options = { keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: handshakeTimeoutMs }
-
-const http2Options = {
-  settings: { maxConcurrentStreams: 4096, initialWindowSize: windowBytes },
-  // In megabytes. Node's own limit must not end streams before ours does.
-  maxSessionMemory: (4 * bufferedBytesMax) / 2 ** 20,
-  // Clients end every watch with a reset, and Node closes a connection after 1,000 of them by default.
-  streamResetBurst: 100_000,
-  streamResetRate: 10_000,
-}
 
 const preface = 'PRI '
 
@@ -44,7 +31,7 @@ export class Listener {
   readonly #server: Server
   readonly #http1 = createHttp1(http1Options)
   readonly #sockets = new Set<Socket>()
-  readonly #sessions = new Set<Http2Session>()
+  readonly #sessions = new Set<Session>()
   readonly #connections = new WeakMap<Socket, Connection>()
 
   constructor(state: ServerState, tls: TlsOptions | undefined, show: GatewayNode['show']) {
@@ -62,12 +49,9 @@ export class Listener {
       this.#sockets.add(socket.setNoDelay().setKeepAlive(true, keepAliveMs))
       socket.on('error', () => undefined).once('close', () => this.#sockets.delete(socket))
     })
-    this.#http1.on('request', (input, output) => {
-      const { method = '', url = '', headers, socket } = input
-      const begin = (status: number, head: Readonly<Record<string, string>>): void =>
-        void output.writeHead(status, head)
-      const exchange = { method, url, headers, input, output, begin }
-      serveHttp(state, this.#connections.get(socket) as Connection, exchange)
+    this.#http1.on('request', (request, response) => {
+      const connection = this.#connections.get(request.socket) as Connection
+      serveHttp(state, connection, headOf(request), new Http1Stream(request, response))
     })
   }
 
@@ -89,13 +73,12 @@ export class Listener {
   /** Stops accepting connections, and tells clients to start no new calls. */
   drain(): void {
     this.#server.close()
-    for (const session of this.#sessions) session.close()
+    for (const session of this.#sessions) session.drain()
   }
 
   /** Destroys all connections. */
   destroy(): void {
     this.#http1.close()
-    for (const session of this.#sessions) session.destroy()
     for (const socket of this.#sockets) socket.destroy()
   }
 
@@ -126,7 +109,7 @@ export class Listener {
       if (first.length < preface.length) return void socket.destroy()
       clearTimeout(timer)
       socket.off('readable', sniff).unshift(first)
-      const connection = new Connection(socket, this.#monitorClient)
+      const connection = new Connection(socket, this.#state.connections, this.#monitorClient)
       if (first.toString() === preface) return this.#serveHttp2(socket, connection)
       this.#connections.set(socket, connection)
       this.#http1.emit('connection', socket)
@@ -135,36 +118,15 @@ export class Listener {
   }
 
   #serveHttp2(socket: Socket, connection: Connection): void {
-    const session = performServerHandshake(withAuthorityFilter(socket), http2Options)
-    this.#sessions.add(session)
-    session.on('error', () => undefined).once('close', () => this.#sessions.delete(session))
-    session.once('connect', () => session.destroyed || session.setLocalWindowSize(4 * windowBytes))
-    session.on('stream', (stream, headers) => this.#serveStream(connection, stream, headers))
-  }
-
-  #serveStream(
-    connection: Connection,
-    stream: ServerHttp2Stream,
-    headers: IncomingHttpHeaders,
-  ): void {
-    stream.on('error', () => undefined)
-    if (
-      headers['content-type']?.startsWith('application/grpc') === true &&
-      headers.origin === undefined
-    ) {
-      return serveGrpc(this.#state, connection, stream, headers)
-    }
-    const { ':method': method = '', ':path': url = '' } = headers
-    const begin = (status: number, head: Readonly<Record<string, string>>): void => {
-      if (!stream.closed && !stream.destroyed) stream.respond({ ':status': status, ...head })
-    }
-    serveHttp(this.#state, connection, {
-      method,
-      url,
-      headers,
-      input: stream,
-      output: stream,
-      begin,
+    const state = this.#state
+    const from = socket.remoteAddress
+    const session = new Session(socket, {
+      onRequest: (head, stream) =>
+        (isGrpc(head) ? serveGrpc : serveHttp)(state, connection, head, stream),
+      onFailure: (why) => state.warn("closed a client's connection", { from, why }),
+      slowPing: bandwidthPing,
     })
+    this.#sessions.add(session)
+    socket.once('close', () => this.#sessions.delete(session))
   }
 }

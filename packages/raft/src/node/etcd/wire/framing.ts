@@ -14,6 +14,7 @@ export interface Splitter {
 }
 
 const prefixBytes = 5
+const nothing: Buffer = Buffer.alloc(0)
 
 /** The longest message that the implementations of gRPC send. */
 const lengthMax = 2 ** 31 - 1
@@ -42,8 +43,8 @@ function tooLarge(bytes: number, bytesMax: number): StatusError {
 }
 
 /** Chunks as one buffer. It doubles when it is full, so tiny chunks cost no more than large ones. */
-class ChunkBuffer {
-  #buffer: Buffer = Buffer.alloc(0)
+export class ChunkBuffer {
+  #buffer: Buffer = nothing
   #length = 0
 
   get bytes(): Buffer {
@@ -72,11 +73,10 @@ class ChunkBuffer {
   }
 }
 
-const nothing = Buffer.alloc(0)
-
 /** Splits a body of gRPC. */
 export class FrameSplitter implements Splitter {
-  readonly #pending = new ChunkBuffer()
+  /** The beginning of a message. Most chunks end with a message, and need none. */
+  #pending: ChunkBuffer | undefined
   readonly #bytesMax: number
 
   constructor(bytesMax: number) {
@@ -84,21 +84,34 @@ export class FrameSplitter implements Splitter {
   }
 
   get bufferedBytes(): number {
-    return this.#pending.length
+    return this.#pending?.length ?? 0
   }
 
   push(chunk: Buffer): Buffer[] {
+    this.#pending?.add(chunk)
+    const bytes = this.#pending?.bytes ?? chunk
     const messages: Buffer[] = []
-    for (this.#pending.add(chunk); this.#pending.length >= prefixBytes;) {
-      const { bytes } = this.#pending
-      if (bytes[0] !== 0)
-        throw new StatusError('unimplemented', 'lockstep: compressed messages are not supported')
-      const length = bytes.readUInt32BE(1)
-      if (length > this.#bytesMax) throw tooLarge(length, this.#bytesMax)
-      if (bytes.length < prefixBytes + length) break
-      messages.push(this.#pending.take(prefixBytes + length).subarray(prefixBytes))
+    let at = 0
+    for (let end = this.#endOf(bytes, at); end <= bytes.length; end = this.#endOf(bytes, at)) {
+      messages.push(bytes.subarray(at + prefixBytes, end))
+      at = end
+    }
+    if (at > 0) this.#pending = undefined
+    if (this.#pending === undefined && at < bytes.length) {
+      this.#pending = new ChunkBuffer()
+      this.#pending.add(bytes.subarray(at))
     }
     return messages
+  }
+
+  /** Where the message at an offset ends. That is beyond the bytes if it is incomplete. */
+  #endOf(bytes: Buffer, at: number): number {
+    if (at + prefixBytes > bytes.length) return at + prefixBytes
+    if (bytes[at] !== 0)
+      throw new StatusError('unimplemented', 'lockstep: compressed messages are not supported')
+    const length = bytes.readUInt32BE(at + 1)
+    if (length > this.#bytesMax) throw tooLarge(length, this.#bytesMax)
+    return at + prefixBytes + length
   }
 }
 

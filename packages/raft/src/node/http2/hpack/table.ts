@@ -1,0 +1,75 @@
+/** The tables of HPACK (RFC 7541, §2.3). Index 1 is the first static entry, and 62 the newest dynamic one. */
+import { type Field, fieldOf } from '../field.ts'
+
+/** The size of a dynamic table until a setting changes it. */
+export const defaultTableBytes = 4096
+
+/** What a field counts in a table, and in a header list (§4.1). */
+export function sizeOf({ name, value }: Field): number {
+  return name.length + value.length + 32
+}
+
+/** Appendix A. */
+export const staticTable: readonly Field[] = [
+  fieldOf(':authority', ''),
+  fieldOf(':method', 'GET'),
+  fieldOf(':method', 'POST'),
+  fieldOf(':path', '/'),
+  fieldOf(':path', '/index.html'),
+  fieldOf(':scheme', 'http'),
+  fieldOf(':scheme', 'https'),
+  fieldOf(':status', '200'),
+  fieldOf(':status', '204'),
+  fieldOf(':status', '206'),
+  fieldOf(':status', '304'),
+  fieldOf(':status', '400'),
+  fieldOf(':status', '404'),
+  fieldOf(':status', '500'),
+  fieldOf('accept-charset', ''),
+  fieldOf('accept-encoding', 'gzip, deflate'),
+  fieldOf('accept-language', ''),
+  fieldOf('accept-ranges', ''),
+  fieldOf('accept', ''),
+  fieldOf('access-control-allow-origin', ''),
+  fieldOf('age', ''),
+  fieldOf('allow', ''),
+  fieldOf('authorization', ''),
+  fieldOf('cache-control', ''),
+  fieldOf('content-disposition', ''),
+  fieldOf('content-encoding', ''),
+  fieldOf('content-language', ''),
+  fieldOf('content-length', ''),
+  fieldOf('content-location', ''),
+  fieldOf('content-range', ''),
+  fieldOf('content-type', ''),
+  fieldOf('cookie', ''),
+  fieldOf('date', ''),
+  fieldOf('etag', ''),
+  fieldOf('expect', ''),
+  fieldOf('expires', ''),
+  fieldOf('from', ''),
+  fieldOf('host', ''),
+  fieldOf('if-match', ''),
+  fieldOf('if-modified-since', ''),
+  fieldOf('if-none-match', ''),
+  fieldOf('if-range', ''),
+  fieldOf('if-unmodified-since', ''),
+  fieldOf('last-modified', ''),
+  fieldOf('link', ''),
+  fieldOf('location', ''),
+  fieldOf('max-forwards', ''),
+  fieldOf('proxy-authenticate', ''),
+  fieldOf('proxy-authorization', ''),
+  fieldOf('range', ''),
+  fieldOf('referer', ''),
+  fieldOf('refresh', ''),
+  fieldOf('retry-after', ''),
+  fieldOf('server', ''),
+  fieldOf('set-cookie', ''),
+  fieldOf('strict-transport-security', ''),
+  fieldOf('transfer-encoding', ''),
+  fieldOf('user-agent', ''),
+  fieldOf('vary', ''),
+  fieldOf('via', ''),
+  fieldOf('www-authenticate', ''),
+]
