@@ -1,6 +1,6 @@
 /** The calls that the gateway serves, by their paths in gRPC and in JSON. */
 import { Codec } from '../wire/codec.ts'
-import { deadlineExceeded, etcdError, invalid, StatusError } from '../wire/status.ts'
+import { deadlineExceeded, etcdError, StatusError } from '../wire/status.ts'
 import type { Channel, Handler } from './channel.ts'
 import * as concurrency from './concurrency.ts'
 import { defragment } from './defragment.ts'
@@ -10,6 +10,7 @@ import { KeepAlives } from './keep-alives.ts'
 import type { Member } from './member.ts'
 import type { Service, Waiting } from './service.ts'
 import * as unary from './unary.ts'
+import { type Respond, UnaryCall } from './unary-call.ts'
 import { Wakeup } from './wakeup.ts'
 import { WatchStream } from './watch-stream.ts'
 
@@ -27,27 +28,8 @@ export interface Method {
 
 type Implementation = Pick<Method, 'isStream' | 'isLongLived' | 'open'>
 
-/** `handle` returns `undefined` if it has sent the response itself. */
-function unaryMethod(
-  handle: (member: Member, request: never, channel: Channel) => Promise<object | undefined>,
-): Implementation {
-  const open: Method['open'] = ({ member }, channel) => {
-    const requests: never[] = []
-    const respond = async (): Promise<void> => {
-      const response = await handle(member, requests[0] as never, channel)
-      if (response !== undefined) channel.send(response)
-      channel.end()
-    }
-    return {
-      receive: (request) => {
-        if (requests.push(request) > 1) throw invalid('the call takes one request, and got more')
-      },
-      finished: () => {
-        if (requests.length === 0) throw invalid('the call takes one request, and got none')
-        respond().catch((error: unknown) => channel.end(error))
-      },
-    }
-  }
+function unaryMethod(respond: Respond): Implementation {
+  const open: Method['open'] = ({ member }, channel) => new UnaryCall(member, channel, respond)
   return { isStream: false, isLongLived: false, open }
 }
 
@@ -70,7 +52,8 @@ function waitingMethod(handle: Waiting<never>, responses: 'one' | 'stream'): Imp
       }
     }
     const wake = (): void => wakeup.wake()
-    return { ...unaryMethod(respond).open(service, channel), drained: wake, closed: wake }
+    const call = new UnaryCall(service.member, channel, respond)
+    return Object.assign(call, { drained: wake, closed: wake })
   }
   return { isStream: responses === 'stream', isLongLived: true, open }
 }

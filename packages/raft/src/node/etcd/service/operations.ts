@@ -46,24 +46,28 @@ export function keyRangeOf({ key, range_end: end }: KeyRangeRequest): KeyRange {
 const sortTargets = ['key', 'version', 'createRevision', 'modRevision', 'value'] as const
 
 export function rangeOf(request: RangeRequest): RangeOp {
-  const op: Mutable<RangeOp> = {
-    type: 'range',
-    ...keyRangeOf(request),
-  }
-  const numbers = [
-    ['revision', countOf(request.revision)],
-    ['limit', countOf(request.limit)],
-    ['minModRevision', countOf(request.min_mod_revision)],
-    ['minCreateRevision', countOf(request.min_create_revision)],
-    ['maxModRevision', maximumOf(request.max_mod_revision)],
-    ['maxCreateRevision', maximumOf(request.max_create_revision)],
-  ] as const
-  for (const [name, value] of numbers) if (value !== 0) op[name] = value
+  const op: Mutable<RangeOp> = { type: 'range', key: textOfEtcdBytes(request.key) }
+  if (request.range_end.length > 0) op.end = textOfEnd(request.range_end)
+  setNumber(op, 'revision', countOf(request.revision))
+  setNumber(op, 'limit', countOf(request.limit))
+  setNumber(op, 'minModRevision', countOf(request.min_mod_revision))
+  setNumber(op, 'minCreateRevision', countOf(request.min_create_revision))
+  setNumber(op, 'maxModRevision', maximumOf(request.max_mod_revision))
+  setNumber(op, 'maxCreateRevision', maximumOf(request.max_create_revision))
   const sort = sortOf(request)
   if (sort !== undefined) op.sort = sort
   if (request.keys_only) op.keysOnly = true
   if (request.count_only) op.countOnly = true
   return op
+}
+
+/** In a request, 0 means that the option is not given. */
+function setNumber<Name extends string>(
+  op: Partial<Record<Name, number>>,
+  name: Name,
+  value: number,
+): void {
+  if (value !== 0) op[name] = value
 }
 
 /** No key passes a negative maximum, and none has revision 1. */

@@ -1,26 +1,22 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { HostedNode } from '@lockstep/host'
 import type { Milliseconds } from '@lockstep/process'
-import { Batcher } from '../../../core/requests/batcher.ts'
 import type { StoreNode } from '../../../store/node.ts'
 import { etcdError } from '../wire/status.ts'
 
 const retryMs: Milliseconds = 20
 
-/** Called with the confirmation that serves a read. */
-type Waiter = (confirmed: Promise<void>) => void
-
 /**
  * Makes reads of this node's own store linearizable (thesis §6.4). Reads that arrive together share one
- * confirmation by the leader, which is requested after all of them have arrived.
+ * confirmation by the leader, which is requested after all of them have arrived. They wait for no others, because
+ * Raft itself joins the requests that come while one is in flight.
  */
 export class ReadBarrier {
   readonly #host: HostedNode
   readonly #node: StoreNode
   readonly #timeoutMs: Milliseconds
-  readonly #batcher: Batcher<Waiter>
-  #linger: NodeJS.Timeout | undefined
-  #isScheduled = false
+  /** The confirmation that has not been requested yet. */
+  #next: Promise<void> | undefined
   #isClosed = false
   #hasConfirmed = false
 
@@ -28,18 +24,6 @@ export class ReadBarrier {
     this.#host = host
     this.#node = node
     this.#timeoutMs = timeoutMs
-    const timers = {
-      elapsed: () => performance.now(),
-      clearTimer: () => clearTimeout(this.#linger),
-      setTimer: (_: string, afterMs: Milliseconds) => {
-        clearTimeout(this.#linger)
-        this.#linger = setTimeout(() => {
-          this.#batcher.timedOut()
-          this.#schedule()
-        }, afterMs)
-      },
-    }
-    this.#batcher = new Batcher(timers, 'linger', node.config.lingerMs)
   }
 
   /** Whether any wait has succeeded, so that this node has once had all that was committed. */
@@ -49,46 +33,31 @@ export class ReadBarrier {
 
   /** Resolves once this node has applied all that is committed now. Rejects with etcd's error. */
   wait(): Promise<void> {
-    return new Promise((resolve) => {
-      this.#batcher.add(resolve)
-      this.#schedule()
-    })
+    this.#next ??= this.#confirm()
+    return this.#next
   }
 
   close(): void {
     this.#isClosed = true
   }
 
-  #schedule(): void {
-    if (this.#isScheduled) return
-    this.#isScheduled = true
-    setImmediate(() => {
-      this.#isScheduled = false
-      const waiters = this.#batcher.take()
-      if (waiters.length === 0) return
-      const confirmed = this.#confirm()
-      for (const waiter of waiters) waiter(confirmed)
-    })
-  }
-
   async #confirm(): Promise<void> {
     const deadline = performance.now() + this.#timeoutMs
-    try {
-      while (!(await this.#attempt(deadline - performance.now()))) {
-        if (this.#isClosed) throw etcdError('closed')
-        if (performance.now() + retryMs >= deadline) throw etcdError('timeout')
-        await sleep(retryMs)
-      }
-      this.#hasConfirmed = true
-    } finally {
-      this.#batcher.done()
-      this.#schedule()
+    // The other requests in the socket's chunk join. Without a leader, those of a whole retry interval do.
+    await (this.#node.raft.leader === undefined ? sleep(retryMs) : undefined)
+    this.#next = undefined
+    while (!(await this.#attempt(deadline - performance.now()))) {
+      if (this.#isClosed) throw etcdError('closed')
+      if (performance.now() + retryMs >= deadline) throw etcdError('timeout')
+      await sleep(retryMs)
     }
+    this.#hasConfirmed = true
   }
 
   #attempt(timeoutMs: Milliseconds): Promise<boolean> {
     return new Promise((resolve) => {
-      const timer = setTimeout(resolve, Math.max(0, timeoutMs), false).unref()
+      // Node keeps a list of timers for each delay, so the delay is a whole number.
+      const timer = setTimeout(resolve, Math.max(0, Math.ceil(timeoutMs)), false).unref()
       const reader = (mayRead: boolean): void => {
         clearTimeout(timer)
         resolve(mayRead)
