@@ -255,6 +255,14 @@ export const flawScenarios: Readonly<Record<string, FlawScenario>> = {
     net: { delaySpreadMs: 2, tailShare: 0 },
     faults: leadersCutOff(3, 900, 600),
   },
+  // The same with one of four followers, which serves reads too.
+  'confirm-by-any-follower': {
+    nodes: 5,
+    work: { ...singleKeys, operations: 240, thinkMs: 60, keys: 1 },
+    config: { ...figure2, reads: 'index', readsFrom: 'any', attemptTimeoutMs: 50 },
+    net: { delaySpreadMs: 2, tailShare: 0 },
+    faults: leadersCutOff(5, 900, 600, 1),
+  },
   // A leader is cut off together with its readers, and notices this later than the others.
   'lease-with-drift': {
     work: { ...singleKeys, operations: 240, thinkMs: 60, keys: 1 },

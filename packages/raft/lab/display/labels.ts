@@ -3,15 +3,16 @@ import type { Command } from '#library/core/command'
 import type { ClientMessage } from '#library/core/messages'
 import type { Watch } from '#library/store/messages'
 import type { PutStep, StoreOp } from '#library/store/operation'
+import type { StoreCommand } from '#library/store/puts'
 
 /** An operation as the console spells it. Those with many arguments go by their names. */
-function operationLabel(op: StoreOp): string {
+function operationLabel(op: StoreCommand): string {
   if (op.type === 'put') return `put ${op.key} = ${op.value}`
   return op.type === 'get' || op.type === 'delete' ? `${op.type} ${op.key}` : op.type
 }
 
 /** The command of an entry, short enough for a cell of the log: `x=2`. */
-export function commandLabel(command: Command<StoreOp>): Label {
+export function commandLabel(command: Command<StoreCommand>): Label {
   if (command.type === 'configure') {
     return { say: command.configuration.outgoing.length > 0 ? 'entry-joint' : 'entry-members' }
   }
@@ -20,7 +21,8 @@ export function commandLabel(command: Command<StoreOp>): Label {
 }
 
 /** An operation as a cell of the log shows it. */
-export function entryLabel(op: StoreOp): string {
+export function entryLabel(op: StoreCommand): string {
+  if (op.type === 'puts') return op.puts.map(({ key, value }) => `${key}=${value}`).join(' ')
   const put = op.type === 'put' ? op : plainPutIn(op)
   return put === undefined ? operationLabel(op) : `${put.key}=${put.value}`
 }
@@ -52,6 +54,6 @@ export function requestLabel(request: ClientMessage | Watch): Label {
   if (request.type !== 'ClientRequest' && request.type !== 'ClientRead')
     return { say: requests[request.type] }
   // A malformed request may have no operation.
-  const op = request.op as StoreOp | undefined
+  const op = request.op as StoreCommand | undefined
   return typeof op?.type === 'string' ? operationLabel(op) : { say: 'why-malformed' }
 }

@@ -110,6 +110,11 @@ export const flaws: readonly RaftFlaw[] = [
     rules: { isConfirmed: () => true },
   },
   {
+    name: 'confirm-by-any-follower',
+    text: 'A leader takes a follower’s request for the commit index as its confirmation, although the two are not a majority (thesis §6.4).',
+    rules: { isConfirmedByRequest: () => true },
+  },
+  {
     name: 'read-before-own-commit',
     text: 'A new leader answers reads before it knows which entries earlier terms committed (thesis §6.4).',
     rules: { mayServeReads: () => true },

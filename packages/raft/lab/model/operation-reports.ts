@@ -6,6 +6,7 @@ import type { Command } from '#library/core/command'
 import type { Configuration } from '#library/core/configuration'
 import type { KeyValue } from '#library/store/key-value'
 import type { Compare, StoreOp, StoreValue, TxnStep, TxnStepResult } from '#library/store/operation'
+import type { PutsCommand, StoreCommand } from '#library/store/puts'
 import { everyKey, isIn } from '#library/store/range'
 import { rangeText } from '#library/store/text'
 import type { WatchEvent } from '#library/store/watch-event'
@@ -60,19 +61,21 @@ export function keyOf(event: WatchEvent): string {
 }
 
 /** The command of a log entry. */
-export function reportCommand(command: Command<StoreOp>): Label {
+export function reportCommand(command: Command<StoreCommand>): Label {
   if (command.type === 'operate') return requestOf(command.op)
   if (command.type !== 'configure') return { say: `op-${command.type}` }
   return { say: 'op-members', members: membersOf(command.configuration) }
 }
 
-function requestOf(op: LabOp): Label {
+function requestOf(op: LabOp | PutsCommand): Label {
   switch (op.type) {
     case 'get':
     case 'delete':
       return `${op.type} ${op.key}`
     case 'put':
       return `put ${op.key} = ${op.value}`
+    case 'puts':
+      return op.puts.map(({ key, value }) => `put ${key} = ${value}`).join(', ')
     case 'increment':
       return `${op.key} += ${op.by}`
     case 'cas':

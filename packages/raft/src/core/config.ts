@@ -81,7 +81,8 @@ export interface RaftConfig {
   readonly confirmDelayMs: Milliseconds
   /**
    * Whether each node's reads get confirmation rounds of their own, as in etcd. A read then waits only for earlier
-   * ones of its node, at the price of more messages. By default one round is in flight for all nodes.
+   * ones of its node, at the price of more messages. By default one round is in flight for all nodes, and the
+   * reads of a follower need none if it is a quorum together with its leader.
    */
   readonly confirmsPerNode?: boolean
   /**

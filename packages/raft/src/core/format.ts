@@ -32,6 +32,18 @@ export interface Format<Command = unknown, Result = unknown, State = unknown, Qu
    * overloaded leader reserves capacity for it. None is by default.
    */
   isUrgent?(command: Command): boolean
+  /**
+   * How many calls of clients a command stands for, which the leader counts when it waits for a batch. 1 by default.
+   *
+   * @internal
+   */
+  callsIn?(command: Command): number
+  /**
+   * The version of the log from which on all nodes can read a command. Until then the leader rejects it.
+   *
+   * @internal
+   */
+  logVersionFor?(command: Command): number
   /** The approximate wire size of a command; its JSON length by default. */
   commandBytes(command: Command): number
   /** The approximate size of a result; its JSON length by default. */

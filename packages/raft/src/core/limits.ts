@@ -25,11 +25,11 @@ export interface SessionLimits {
 export type ReplicaLimits = Limits & SessionLimits
 
 /**
- * Included in the limits of a machine whose rules need version 5 of the log. Version 3 ignores a limit that
+ * Included in the limits of a machine whose rules need version 6 of the log. Version 3 ignores a limit that
  * it does not know, and would diverge. It rejects a negative one, so the version is negated. Each later
  * version rejects those after it.
  */
-export const version5: Limits = { negatedVersion: -5 }
+export const version6: Limits = { negatedVersion: -6 }
 
 /** The version that a node needs to read these limits. Versions 1 and 2 have none. */
 export function versionOf(limits: Limits | undefined): number {
@@ -59,6 +59,8 @@ const sessionLimitNames = [
 const limitsMax = 64
 const nameLengthMax = 64
 
+const negatedVersions: ReadonlySet<unknown> = new Set([-4, -5, -6])
+
 /** Validates the limits in an entry or a snapshot. */
 export const replicaLimits: Check = (value) => {
   if (!isRecord(value)) return ' must be an object'
@@ -68,7 +70,7 @@ export const replicaLimits: Check = (value) => {
     if (name.length > nameLengthMax)
       return ` must have names of at most ${nameLengthMax} characters`
     const isLimit = typeof limit === 'number' && limit >= 0 && limit <= Number.MAX_SAFE_INTEGER
-    if (!isLimit && (name !== 'negatedVersion' || (limit !== -4 && limit !== -5)))
+    if (!isLimit && (name !== 'negatedVersion' || !negatedVersions.has(limit)))
       return `.${name} must be a number that is not negative`
   }
   const missing = sessionLimitNames.find((name) => !(Number(value[name]) >= 1))

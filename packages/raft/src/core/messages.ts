@@ -157,6 +157,8 @@ export interface ReadIndex {
   /** With `batch`, a unique request ID, so that a late response to an earlier request is ignored. */
   readonly incarnation: number
   readonly batch: number
+  /** The sender confirms the leader of this term, for the reads of this request. From version 6 of the log on. */
+  readonly confirms?: boolean
 }
 
 /** The response to `ReadIndex`, once the leader is confirmed. A node that does not lead sends none. */

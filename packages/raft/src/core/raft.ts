@@ -105,7 +105,7 @@ export class Raft implements NodeState {
     this.#membership = new Membership(parts, this.#replication)
     this.admission = new Admission(parts, this.#replication)
     this.#elections = new Elections(parts)
-    this.#forwarded = new ForwardedReads(context, rules, this, config.electionTimeoutMinMs)
+    this.#forwarded = new ForwardedReads(parts)
     this.#reads = new Reads(parts, this.#replication, this.#transfer)
     this.#follower = new Follower(parts, this.#commitment, this.#membership)
   }

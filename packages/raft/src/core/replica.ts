@@ -2,7 +2,13 @@ import type { Milliseconds } from '@lockstep/process'
 import type { Command, Entry, Session } from './command.ts'
 import type { Configuration } from './configuration.ts'
 import { completeFormat, type Format } from './format.ts'
-import { limitsOf, limitsOfVersion, type ReplicaLimits, type SessionLimits } from './limits.ts'
+import {
+  limitsOf,
+  limitsOfVersion,
+  type ReplicaLimits,
+  type SessionLimits,
+  versionOf,
+} from './limits.ts'
 import type { ClientResult } from './messages.ts'
 import type { Rules } from './rules.ts'
 import { resultOf, Sessions, type SessionTable } from './sessions/sessions.ts'
@@ -45,6 +51,11 @@ export class Replica {
   /** The limits that the applied entries have set; `undefined` before the first ones. */
   get limits(): ReplicaLimits | undefined {
     return this.#limits
+  }
+
+  /** The version of the applied entries. Every member reads it, so it tells what may be sent to them. */
+  get logVersion(): number {
+    return versionOf(this.#limits)
   }
 
   /** Whether the applied entries are of an older version, which had no limits in the log. */

@@ -194,6 +194,24 @@ export interface Rules {
   isConfirmed(round: number, confirmed: number): boolean
 
   /**
+   * Beyond the thesis: whether a follower's `ReadIndex` needs no round, because the follower has confirmed its
+   * leader with it (see `mayConfirm`), and the two are a quorum.
+   *
+   * A round shows that a quorum was still in the leader's term after the read began. The request shows the same of
+   * two nodes: the follower sent it after its reads began, and the leader got it later still. A leader of a later
+   * term needs the vote of one of them, so none had been elected when the reads began. With five voters, two prove
+   * nothing:
+   *
+   * 1. n1 leads term 1, and is cut off together with n2.
+   * 2. n3, n4 and n5 elect n3, and commit a write.
+   * 3. n2 confirms n1, gets its commit index, and would serve a read without that write.
+   *
+   * The request confirms only its own reads, since others may have begun after it was sent. It renews no lease,
+   * because the follower has promised nothing. Without this rule, every request waits for a round.
+   */
+  isConfirmedByRequest?(groups: Groups, leader: NodeId, follower: NodeId): boolean
+
+  /**
    * Thesis §6.4.1: how long a leader may trust its lease, by its own clock.
    *
    * A follower that confirmed votes for no other node for an election timeout, by its own clock. Each clock
@@ -270,6 +288,8 @@ export const paper: Rules = {
   mayApply: (seq, received, wasApplied) => seq > received && !wasApplied,
   mayServeReads: (committedTerm, currentTerm) => committedTerm === currentTerm,
   isConfirmed: (round, confirmed) => confirmed >= round,
+  isConfirmedByRequest: (groups, leader, follower) =>
+    hasQuorum(groups, (id) => id === leader || id === follower),
   leaseMs: (timeoutMs, drift) => (timeoutMs * (1 - drift)) / (1 + drift),
   mayForgetLeader: (reads) => reads !== 'lease',
   mayConfirm: (term, ownTerm, lastIndex) => term === ownTerm && lastIndex > 0,

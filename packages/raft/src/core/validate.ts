@@ -183,7 +183,7 @@ const fromPeers: Readonly<
   SnapshotResult: { term: positive, index: positive, received: count },
   ConfirmLeader: { term: positive, round: positive, founding: optional(positive) },
   LeaderConfirmed: { term: positive, round: count },
-  ReadIndex: readIndex,
+  ReadIndex: { ...readIndex, confirms: optional(flag) },
   ReadIndexResult: { ...readIndex, index: count },
   RequestVersion: {},
   Version: { version: positive },

@@ -8,8 +8,9 @@
  * | 3 | members, `founding`, `limits` | the limits in the log |
  * | 4 | the same, and the limits name the version | the limits in the log, and the machine's newer rules |
  * | 5 | the same | the same, and the store's quota counts bytes instead of characters |
+ * | 6 | the same | the same, and the store has `puts`; a follower's `ReadIndex` may confirm its leader |
  *
- * A log moves to a later version with a `limits` entry. Only a machine with newer rules needs version 4 or 5.
+ * A log moves to a later version with a `limits` entry. Only a machine with newer rules needs version 4 or later.
  */
 import type { Milliseconds } from '@lockstep/process'
 import { isRecord } from '@lockstep/process/validation'
@@ -21,7 +22,7 @@ import type { ReplicaState } from './snapshot/snapshot.ts'
 import { pairsOf } from './sessions/tree.ts'
 
 /** The version of the log that this node writes. */
-export const logVersion = 5
+export const logVersion = 6
 
 const commands: Readonly<Record<Command['type'], true>> = {
   noop: true,

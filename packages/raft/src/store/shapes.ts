@@ -2,6 +2,7 @@ import type { Shapes } from '@lockstep/process'
 import type { Command, Entry, Session } from '../core/command.ts'
 import type { KeyValue } from './key-value.ts'
 import type { KvValue, PutResult, StoreOp, TxnOp, TxnResult } from './operation.ts'
+import type { Put, PutsCommand, PutsResult } from './puts.ts'
 import type { Item } from './format.ts'
 import type {
   AppendEntries,
@@ -49,11 +50,14 @@ export const storeShapes: Shapes = [
   ['type', 'term', 'success', 'match'] satisfies Keys<AppendResult>,
   ['type', 'term', 'round', 'founding'] satisfies Keys<ConfirmLeader>,
   ['type', 'term', 'round'] satisfies Keys<LeaderConfirmed>,
-  ['type', 'term', 'incarnation', 'batch'] satisfies Keys<ReadIndex>,
+  ['type', 'term', 'incarnation', 'batch', 'confirms'] satisfies Keys<ReadIndex>,
   ['type', 'term', 'incarnation', 'batch', 'index'] satisfies Keys<ReadIndexResult>,
   ['type', 'kv'] satisfies Keys<Item>,
   ['key', 'value', 'createRevision', 'modRevision', 'version', 'lease'] satisfies Keys<KeyValue>,
   ['type', 'compare', 'success', 'failure'] satisfies Keys<TxnOp>,
   ['type', 'revision', 'succeeded', 'results'] satisfies Keys<TxnResult>,
   ['type', 'revision'] satisfies Keys<PutResult>,
+  ['type', 'puts'] satisfies Keys<PutsCommand>,
+  ['key', 'value'] satisfies Keys<Put>,
+  ['type', 'revisions'] satisfies Keys<PutsResult>,
 ]

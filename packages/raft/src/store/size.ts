@@ -22,7 +22,8 @@ export function commandBytes(op: StoreOp): number {
   return opBytes(op, storedBytes)
 }
 
-function storedBytes(text: string): number {
+/** The bytes of a string in an entry. */
+export function storedBytes(text: string): number {
   const { length } = text
   let bytes = length
   for (let at = text.search(/[\u0100-\uffff]/); at >= 0 && at < length; at++) {

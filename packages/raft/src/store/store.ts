@@ -1,10 +1,10 @@
 // Over 450 lines: every operation of the store, each with all that it changes.
 import { type Milliseconds, unreachable } from '@lockstep/process'
 import { isWhole } from '@lockstep/process/validation'
-import { type Limits, version5 } from '../core/limits.ts'
+import { type Limits, version6 } from '../core/limits.ts'
 import type { StateMachine } from '../core/state-machine.ts'
 import { type AppliedLimits, appliedLimitsOf, type StoreLimits, storeLimitsOf } from './config.ts'
-import { storeFormat, type StoreState } from './format.ts'
+import type { storeFormat, StoreState } from './format.ts'
 import { History, type SavedHistory } from './history.ts'
 import { type Change, type KeyValue, keyOf, type Revision } from './key-value.ts'
 import { Keys, firstKvs, type KeyTable } from './keys.ts'
@@ -30,10 +30,11 @@ import type {
 } from './operation.ts'
 import { checkCompareCost, checkStepCost, limitFor } from './limits.ts'
 import { toMemoryForm } from './packed-value.ts'
+import { applyPuts, commandFormat, type StoreCommand } from './puts.ts'
 import { atMost, growthOf, leaseBytes, removesAt } from './quota.ts'
 import { keysIn, readKey, readRange } from './read-range.ts'
 import { evaluate, holds, stepsTaken, validateStep, validateTxn } from './txn.ts'
-import { Usage } from './usage.ts'
+import { type StoreBytes, Usage } from './usage.ts'
 
 /** The longest lease: nine billion seconds. */
 const ttlMaxMs = 9e12
@@ -47,12 +48,6 @@ const swapped: KvValue = { type: 'swapped', swapped: true }
 const notSwapped: KvValue = { type: 'swapped', swapped: false }
 const missing: KvValue = { type: 'value', value: null }
 
-/** The approximate sizes of a store's current key-value pairs and of its history. */
-export interface StoreBytes {
-  readonly keys: number
-  readonly history: number
-}
-
 /**
  * A multi-version (MVCC) key-value store. It behaves as etcd's store does (version 3.4), with errors of its
  * own.
@@ -61,7 +56,7 @@ export interface StoreBytes {
  * was compacted. Overwriting a key is O(1), adding one is O(log n), and `save` is O(1) by copy-on-write.
  */
 export class Store implements StateMachine<StoreOp, StoreValue, StoreState, ReadOp> {
-  readonly format: typeof storeFormat = storeFormat
+  readonly format: typeof storeFormat = commandFormat
   readonly limits: Limits
   /** Called before a compaction, so that watchers can take the changes that it removes. */
   onCompacting: (() => void) | undefined
@@ -80,7 +75,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   #isWriting = false
 
   constructor(limits: StoreLimits) {
-    this.limits = { ...storeLimitsOf(limits), ...version5 }
+    this.limits = { ...storeLimitsOf(limits), ...version6 }
     this.#limits = limits
   }
 
@@ -229,6 +224,9 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
 
   /** Applies one operation. `id` is the default ID of a new lease, and never decreases. */
   apply(op: StoreOp, id: number): StoreValue {
+    // A node also applies the `puts` of gateways, which this public signature leaves out.
+    const command = op as StoreCommand
+    if (command.type === 'puts') return applyPuts(this, command, id) as never
     if (!this.#makeSpaceFor(op)) {
       this.#noSpace = true
       return this.#refused('no-space')

@@ -4,6 +4,12 @@ import type { Change } from './key-value.ts'
 import { type Keys, kvsOf } from './keys.ts'
 import { inBytes, inCharacters, type Unit } from './size.ts'
 
+/** The approximate sizes of a store's current key-value pairs and of its history. */
+export interface StoreBytes {
+  readonly keys: number
+  readonly history: number
+}
+
 /** The size of a store's keys, in the unit of its log's version. */
 export class Usage {
   readonly #keys: Keys

@@ -3,7 +3,8 @@ import type { RaftView } from '../core/view.ts'
 import type { StoreState } from './format.ts'
 import { firstKvs } from './keys.ts'
 import type { StoreOp } from './operation.ts'
-import type { Store, StoreBytes } from './store.ts'
+import type { Store } from './store.ts'
+import type { StoreBytes } from './usage.ts'
 
 /** The state of a store node, for display. */
 export interface StoreView extends RaftView<StoreOp> {

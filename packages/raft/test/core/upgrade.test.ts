@@ -133,7 +133,7 @@ describe('the first entry of a cluster', () => {
     expect({ hasFounding: founding !== undefined, hasLimits }).toEqual(expected)
   })
 
-  it.each([4, 5])('has the limits of a founder of version %i', (version) => {
+  it.each([4, 5, 6])('has the limits of a founder of version %i', (version) => {
     const { log } = founderWith({ disk: 'founder', version }).inspect()
     expect(log[0]?.command).toMatchObject({ limits: { negatedVersion: -version } })
   })
@@ -249,6 +249,29 @@ it('a cluster counts characters until its member of version 4 is upgraded', () =
   cluster.pass(2000)
   for (let beat = 0; beat < 2; beat++) cluster.beat('n1')
   expect(grownBy('b')).toEqual([3074, 3074, 3074])
+})
+
+it('a cluster sends neither puts nor a confirming request until its member of version 5 is upgraded', () => {
+  const { cluster } = upgraded(2)
+  const puts = { type: 'puts', puts: [{ key: 'a', value: '1' }] }
+  const readIndex = (): unknown => {
+    const read = { type: 'ClientRead', id: 1, op: { type: 'get', key: 'a' }, from: 'any' }
+    cluster.ask('n2', 'reader', read)
+    const sent = cluster.onTheirWay.find(({ message }) => message.type === 'ReadIndex')
+    cluster.deliver()
+    return sent?.message
+  }
+  cluster.cut(versionOf('n3'))
+  cluster.campaign('n1')
+  cluster.at('n1').receive('n3', { type: 'Version', version: 5 } as Message)
+  cluster.beat('n1')
+  expect(cluster.apply('n1', puts)).toMatchObject({ type: 'malformed' })
+  expect(readIndex()).not.toHaveProperty('confirms')
+  cluster.heal()
+  cluster.pass(2000)
+  for (let beat = 0; beat < 2; beat++) cluster.beat('n1')
+  expect(cluster.apply('n1', puts)).toMatchObject({ value: { type: 'puts' } })
+  expect(readIndex()).toHaveProperty('confirms', true)
 })
 
 it('a snapshot of version 1 is refused as such', () => {

@@ -93,7 +93,12 @@ test.each([
   for (let at = 0; at < one.keys; at++) store.apply({ type: 'put', key: `k${at}`, value: '' }, 1)
   const propose = vi.spyOn(TryRaftClient.prototype, 'propose')
   propose.mockImplementation(() => new Promise(() => {}))
-  const writes = new WriteForwarder(new PortToOne(), store, { nodes: ['n1'], pipelineMax: 64 })
+  const writes = new WriteForwarder(
+    new PortToOne(),
+    store,
+    { nodes: ['n1'], pipelineMax: 64, entryBytesMax: 1000 },
+    () => 6,
+  )
   const success = [
     { type: 'put', key: 'a', value: '' },
     { type: 'range', ...everyKey },

@@ -19,7 +19,7 @@ const ahead: Setup = [...led, atLeader('open a session', 'n2', 'n3')]
 const lagging: Setup = [...led, atLeader('open a session', 'n3')]
 
 /** n2 wins term 2, and n1 does not notice. */
-const deposed: SetupEvent = { do: 'timeout', node: 'n2', timer: electionTimer, without: ['n1'] }
+const deposed = { do: 'timeout', node: 'n2', timer: electionTimer, without: ['n1'] } as const
 /** n2 wins term 2, and no other node gets its first entry. */
 const electedInVain: SetupEvent = {
   do: 'timeout',
@@ -93,6 +93,11 @@ export const searches: Readonly<Record<string, Search>> = {
     { commitDelayMs: 10 },
   ),
   'overlapping-reads': after(withSession, { writes: 1, gets: 2, overlaps: 1, partitions: 1 }),
+  'reads-in-minority': after([...withSession, { ...deposed, without: ['n1', 'n5'] }], {
+    nodes: 5,
+    terms: 2,
+    ...read,
+  }),
   'reads-and-lost-disk': after([...withSession, deposed], { terms: 2, ...read, lostDisks: 1 }),
 
   'two-changes': after(led, { ...failover, changes: 2 }),

@@ -28,6 +28,8 @@ export class Batcher<Item> {
   readonly #timer: string
   readonly #lingerMs: Milliseconds
   #items: Item[] = []
+  /** The requests of clients that the items stand for. All sizes below count these. */
+  #weight = 0
   /** The size of the in-flight batch; 0 without one. */
   #inFlight = 0
   /** How many requests the next batch waits for. */
@@ -50,19 +52,21 @@ export class Batcher<Item> {
     this.#lingerMs = lingerMs
   }
 
-  /** The number of queued requests. */
+  /** The number of queued items. */
   get size(): number {
     return this.#items.length
   }
 
-  add(item: Item): void {
+  /** A gateway's request may stand for several requests of its clients, which `weight` counts. */
+  add(item: Item, weight = 1): void {
+    this.#weight += Math.max(1, weight)
     this.#items.push(item)
   }
 
   /** Returns all queued requests if the batch is due. Otherwise returns none, and sets the timer. */
   take(): readonly Item[] {
     if (this.#items.length === 0) return this.#items
-    const isDue = this.#inFlight === 0 && this.#items.length >= this.#targetSize
+    const isDue = this.#inFlight === 0 && this.#weight >= this.#targetSize
     if (isDue || this.#isOverdue || this.#lingerMs === 0) return this.#drain()
     const waitsFor = this.#inFlight > 0 ? 'batch' : 'requests'
     if (this.#waitingFor === waitsFor) return []
@@ -77,14 +81,14 @@ export class Batcher<Item> {
 
   /** The last batch was committed or served. */
   done(): void {
-    this.#targetSize = Math.max(1, awaitedFraction * (this.#inFlight + this.#items.length))
+    this.#targetSize = Math.max(1, awaitedFraction * (this.#inFlight + this.#weight))
     this.#inFlight = 0
   }
 
   /** The timer fired: the next `take` takes all, unless more requests came meanwhile. */
   timedOut(): void {
     const waited = this.#context.elapsed() - this.#waitStartedAt
-    const isGrowing = this.#waitingFor === 'requests' && this.#items.length > this.#sizeAtTimerStart
+    const isGrowing = this.#waitingFor === 'requests' && this.#weight > this.#sizeAtTimerStart
     if (isGrowing && waited < this.#lingerMs) return this.#awaitNext()
     this.#waitingFor = undefined
     this.#isOverdue = true
@@ -99,14 +103,15 @@ export class Batcher<Item> {
   }
 
   #awaitNext(): void {
-    this.#sizeAtTimerStart = this.#items.length
+    this.#sizeAtTimerStart = this.#weight
     this.#context.setTimer(this.#timer, gapFraction * this.#lingerMs)
   }
 
   #drain(): readonly Item[] {
     const items = this.#items
     this.#items = []
-    this.#inFlight = items.length
+    this.#inFlight = this.#weight
+    this.#weight = 0
     this.#isOverdue = false
     if (this.#waitingFor !== undefined) this.#context.clearTimer(this.#timer)
     this.#waitingFor = undefined

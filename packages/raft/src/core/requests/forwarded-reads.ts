@@ -1,7 +1,9 @@
 import { assert, type Context, type NodeId } from '@lockstep/process'
 import type { MarkContext } from '../marks.ts'
 import type { ReadIndex, ReadIndexResult } from '../messages.ts'
+import type { NodeParts } from '../node-parts.ts'
 import type { NodeState } from '../node-state.ts'
+import type { Replica } from '../replica.ts'
 import type { Reader } from './reads.ts'
 import type { Rules } from '../rules.ts'
 import type { LogIndex } from '../term.ts'
@@ -21,6 +23,9 @@ interface PendingRead {
 /** The timer that resends a `ReadIndex` request. */
 export const readIndexTimer = 'read index'
 
+/** An older leader would reject a request with `confirms`. */
+const confirmsLogVersion = 6
+
 /** The upper bound of an incarnation's random first batch number. */
 const firstBatchMax = 2 ** 40
 
@@ -35,6 +40,8 @@ export class ForwardedReads {
   readonly #context: Runtime
   readonly #rules: Rules
   readonly #state: NodeState
+  readonly #replica: Pick<Replica, 'logVersion'>
+  /** The timeout after which a request is resent. */
   readonly #retryMs: number
   /** The number of the last request, or 0 before the first. */
   #batch = 0
@@ -47,12 +54,12 @@ export class ForwardedReads {
   /** The reads that only wait for entries to be applied, in the order of the indices. */
   #waiting: PendingRead[] = []
 
-  /** `retryMs` is the timeout after which a request is resent. */
-  constructor(context: Runtime, rules: Rules, state: NodeState, retryMs: number) {
+  constructor({ context, rules, state, replica, config }: NodeParts) {
     this.#context = context
     this.#rules = rules
     this.#state = state
-    this.#retryMs = retryMs
+    this.#replica = replica
+    this.#retryMs = config.electionTimeoutMinMs
   }
 
   /** Adds a read. Returns `false` when no leader is known. */
@@ -116,11 +123,14 @@ export class ForwardedReads {
   }
 
   #send(): void {
-    const { leader, term } = this.#state
+    const { leader, term, log } = this.#state
     this.#leader = leader
     assert(leader !== undefined, 'a ReadIndex request has a leader to go to')
     const { incarnation } = this.#context
     this.#context.setTimer(readIndexTimer, this.#retryMs)
-    this.#context.send(leader, { type: 'ReadIndex', term, incarnation, batch: this.#batch })
+    const request = { type: 'ReadIndex', term, incarnation, batch: this.#batch } as const
+    const confirms =
+      this.#replica.logVersion >= confirmsLogVersion && this.#rules.mayConfirm(term, term, log.last)
+    this.#context.send(leader, confirms ? { ...request, confirms } : request)
   }
 }

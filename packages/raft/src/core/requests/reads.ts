@@ -8,7 +8,8 @@
  * because the requester may already lead that newer term when it arrives.
  *
  * A majority is enough, so the leader first contacts the most recent responders, and all voters only if these
- * do not respond.
+ * do not respond. Among three voters, a follower that asks for the commit index is itself the confirmation that its
+ * reads need (`isConfirmedByRequest` in `rules.ts`).
  *
  * A lease (thesis §6.4.1) saves the round trip. A follower that confirmed a round votes for no other node for
  * an election timeout, so no other leader can appear until then. The lease counts from the start of the round
@@ -119,13 +120,21 @@ export class Reads {
   }
 
   /** A follower wants to read. It gets the commit index as soon as this leader itself may read. */
-  onReadIndex(follower: NodeId, { term, incarnation, batch }: ReadIndex): void {
-    this.#enqueue((mayRead) => {
+  onReadIndex(follower: NodeId, { term, incarnation, batch, confirms }: ReadIndex): void {
+    const reader: Reader = (mayRead) => {
       if (!mayRead) return
       this.#replication.sendCommit(follower)
       const { commit: index } = this.#state
       this.#context.send(follower, { type: 'ReadIndexResult', term, incarnation, batch, index })
-    })
+    }
+    if (confirms === true && this.#needsNoRound(follower)) reader(true)
+    else this.#enqueue(reader)
+  }
+
+  #needsNoRound(follower: NodeId): boolean {
+    if (this.#config.confirmsPerNode === true || !this.#mayServe()) return false
+    const { groups } = this.#state.log
+    return this.#rules.isConfirmedByRequest?.(groups, this.#context.id, follower) === true
   }
 
   /** A follower confirmed this leader, or rejected an earlier one. Returns `false` for a round that never began. */

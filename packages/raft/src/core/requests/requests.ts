@@ -56,6 +56,11 @@ const superseded: ClientResult = {
   text: 'another change came while this one waited for its voters to catch up; ask again once that is done',
 }
 
+const needsUpgrade: ClientResult = {
+  type: 'malformed',
+  text: 'the command needs all members to be upgraded',
+}
+
 /** A proposed membership change. */
 interface PendingChange {
   client: NodeId
@@ -149,7 +154,15 @@ export class Requests {
       this.#context.mark('answered a retry from the session', session)
       return this.#reply(from, id, cached)
     }
+    if ((format.logVersionFor?.(op) ?? 0) > this.#replica.logVersion)
+      return this.#reply(from, id, this.#hasAppliedOwnEntry ? needsUpgrade : { type: 'overloaded' })
     this.#propose(request, { type: 'operate', session, op })
+  }
+
+  /** Until then, a new leader may not have applied the entry that upgraded the log, and its clients must retry. */
+  get #hasAppliedOwnEntry(): boolean {
+    const { log, applied, term } = this.#raft
+    return log.termAt(applied) === term
   }
 
   /** The leader's immediate response; `undefined` if the client must wait for a commit. */
@@ -308,7 +321,8 @@ export class Requests {
     }
     const hasRoom = command.type !== 'operate' || this.#raft.hasRoomFor(bytes)
     if (!this.#hasPriority(command) && this.#isFull(client, id, hasRoom)) return
-    this.#proposalBatcher.add({ request, command, bytes })
+    const calls = command.type === 'operate' ? this.#replica.format.callsIn?.(command.op) : 1
+    this.#proposalBatcher.add({ request, command, bytes }, calls)
     this.#byKey.set(key, request)
   }
 

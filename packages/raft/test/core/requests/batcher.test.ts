@@ -158,3 +158,14 @@ describe('proposals that wait for each other', () => {
     expect((await checkProperty(holds, mutant)).failed).toBe(true)
   })
 })
+
+test('an item that stands for several requests counts as all of them', () => {
+  const { held } = new Bench(10)
+  held.add(0, 10)
+  expect(held.take()).toEqual([0])
+  held.done()
+  held.add(1, 4)
+  expect(held.take()).toEqual([])
+  held.add(2, 5)
+  expect(held.take()).toEqual([1, 2])
+})

@@ -139,16 +139,6 @@ describe('a follower that is asked to read', () => {
     expect(answers(all)).toEqual([[1, 'deposed']])
   })
 
-  it('has no answer from a leader that hears no majority', () => {
-    const all = cluster()
-    all.cut(({ from, to }) => from === 'n3' || to === 'n3')
-    all.crash('n3')
-    all.cut(({ from, to, message }) => from === 'n2' && to === 'n1' && message.type !== 'ReadIndex')
-    read(all, 'n2', 1)
-    all.deliver()
-    expect(answers(all)).toEqual([])
-  })
-
   it('answers before it has applied with the flaw forwarded-read-before-applied', () => {
     const all = cluster({ build: storeWith(['forwarded-read-before-applied']) })
     all.cut(({ to, message }) => to === 'n2' && message.type === 'AppendEntries')
@@ -157,6 +147,71 @@ describe('a follower that is asked to read', () => {
     read(all, 'n2', 7)
     all.deliver()
     expect(answers(all)).toEqual([[7, 'applied']])
+  })
+})
+
+describe("a follower's request for the commit index", () => {
+  /** n2 reads, and the leader hears nothing but its request. */
+  function answersInPair(all: Cluster): unknown[] {
+    all.cut(({ to, message }) => to === 'n1' && message.type !== 'ReadIndex')
+    read(all, 'n2', 1)
+    all.deliver()
+    return answers(all)
+  }
+
+  function clusterOf(nodes: number, options: HostOptions = {}): Cluster {
+    const all = new Cluster(
+      Array.from({ length: nodes }, () => []),
+      { config, ...options },
+    )
+    all.campaign('n1')
+    return all
+  }
+
+  it.each([2, 3])('confirms the leader of %i voters without a round', (nodes) => {
+    expect(answersInPair(clusterOf(nodes))).toEqual([[1, 'applied']])
+  })
+
+  it.each([4, 5])('has no answer from a leader of %i voters that hears no majority', (nodes) => {
+    expect(answersInPair(clusterOf(nodes))).toEqual([])
+  })
+
+  it('has one with the flaw confirm-by-any-follower', () => {
+    const build = storeWith(['confirm-by-any-follower'])
+    expect(answersInPair(clusterOf(5, { build }))).toEqual([[1, 'applied']])
+  })
+
+  it('confirms nothing if it comes from a learner', () => {
+    const all = new Cluster([[], [], []], { config, voters: 2 })
+    all.campaign('n1')
+    const change = { steps: [{ type: 'add-learner', id: 'n3' }] }
+    all.ask('n1', 'admin', { type: 'ChangeMembership', id: 9, change } as Message)
+    all.deliver()
+    answers(all)
+    all.isolate('n2')
+    read(all, 'n3', 1)
+    all.deliver()
+    expect(answers(all)).toEqual([])
+  })
+
+  it("waits for a round with `confirmsPerNode`, as etcd's does", () => {
+    expect(answersInPair(cluster({ config: { ...config, confirmsPerNode: true } }))).toEqual([])
+  })
+
+  it("does not confirm the leader's own reads, which may have begun after it was sent", () => {
+    const all = cluster()
+    read(all, 'n1', 2)
+    expect(answersInPair(all)).toEqual([[1, 'applied']])
+  })
+
+  it('waits until a new leader has committed an entry of its term', () => {
+    const all = cluster()
+    all.cut(({ message }) => message.type === 'AppendResult')
+    all.campaign('n3')
+    read(all, 'n2', 1)
+    expect(all.onTheirWay).toMatchObject([{ to: 'n3', message: { confirms: true } }])
+    all.deliver()
+    expect(answers(all)).toEqual([])
   })
 })
 

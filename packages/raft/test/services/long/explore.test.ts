@@ -69,6 +69,7 @@ const finders = {
   'install-older-snapshot': 'duplicated-snapshots',
   'stale-read': 'reads',
   'stale-read-index': 'reads',
+  'confirm-by-any-follower': 'reads-in-minority',
   'read-before-own-commit': 'reads',
   'forwarded-read-before-applied': 'overlapping-reads',
   'change-before-settled': 'two-changes',

@@ -144,6 +144,8 @@ export const translations: Sentences = {
   'flaw.stale-read': '自认为是 Leader 的节点直接用自己的状态响应读请求（§8）。',
   'flaw.stale-read-index':
     'Leader 按自己的提交位置响应读请求，不向多数节点确认自己仍是 Leader（博士论文 §6.4）。',
+  'flaw.confirm-by-any-follower':
+    'Leader 把某个 Follower 查询提交位置的请求当作对自己的确认，尽管两者不构成多数派（博士论文 §6.4）。',
   'flaw.read-before-own-commit':
     '新的 Leader 还不知道以前任期提交了哪些条目，就响应读请求（博士论文 §6.4）。',
   'flaw.lease-with-drift': 'Leader 把时钟漂移算反了方向，相信租约的时间过长（博士论文 §6.4.1）。',

@@ -56,6 +56,7 @@ export class Member {
     this.timeoutMs = 5_000 + 2 * electionTimeoutMinMs
     this.barrier = new ReadBarrier(gatewayNode.host, node, this.timeoutMs)
     this.#port = new LeaderPort(gatewayNode)
+    const { replica } = node.node
     const options = {
       nodes: [
         ...new Set([node.id, ...node.config.nodes, ...Object.keys(gatewayNode.host.peers())]),
@@ -65,7 +66,12 @@ export class Member {
       pipelineMax: sessionWindow,
       entryBytesMax,
     }
-    this.#writes = new WriteForwarder(this.#port.port, node.store, options)
+    this.#writes = new WriteForwarder(
+      this.#port.port,
+      node.store,
+      options,
+      () => replica.logVersion,
+    )
   }
 
   get hasLeader(): boolean {
@@ -93,8 +99,8 @@ export class Member {
   }
 
   /** Resolves when a read may use this member's store. Rejects with etcd's error. */
-  async awaitReadable(isSerializable: boolean): Promise<void> {
-    if (!isSerializable || !this.hasCaughtUp) await this.barrier.wait()
+  awaitReadable(isSerializable: boolean): Promise<void> {
+    return isSerializable && this.hasCaughtUp ? Promise.resolve() : this.barrier.wait()
   }
 
   /** Whether every node can apply `publish` and `alarm`. Limits enter the log only once all are upgraded. */

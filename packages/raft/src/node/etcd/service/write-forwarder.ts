@@ -2,22 +2,29 @@
  * Sends the writes of all clients to the leader. They use sessions, so that a retry after a failover is
  * applied once. A session caches its responses until they are acknowledged, and rejects further writes once
  * these are large. So only writes with small responses share a session. Keep-alives have their own, and wait
- * behind no other write. Costly transactions go one at a time, because every node applies all committed
+ * behind no other write. Plain puts that arrive together share one entry. Costly transactions go one at a time, because every node applies all committed
  * entries in one step.
  */
 import { type Port, unreachable } from '@lockstep/process'
 import type { Outcome } from '../../../core/client/outcome.ts'
 import { type RaftClientOptions, TryRaftClient } from '../../../core/client/try-client.ts'
-import { storeFormat } from '../../../store/format.ts'
 import type { ReadOp, StoreOp, StoreValue, TxnStep } from '../../../store/operation.ts'
+import {
+  commandFormat,
+  type CommandResult,
+  putsLogVersion,
+  type PutsResult,
+  type StoreCommand,
+} from '../../../store/puts.ts'
 import type { KeyRange } from '../../../store/range.ts'
 import { countIn } from '../../../store/read-range.ts'
 import type { Store } from '../../../store/store.ts'
 import { etcdError } from '../wire/status.ts'
 import type { Caller } from './channel.ts'
 import { FairQueue } from './fair-queue.ts'
+import { PutBatcher } from './put-batcher.ts'
 
-type Session = TryRaftClient<StoreOp, StoreValue, ReadOp>
+type Session = TryRaftClient<StoreCommand, CommandResult, ReadOp>
 
 /** The limit on in-flight writes whose responses may be large. Each has its own session. */
 const exclusiveMax = 64
@@ -37,14 +44,18 @@ export class WriteForwarder {
   readonly #keepAlives: Lane
   readonly #large: Lane
   readonly #costly: Lane
+  readonly #puts: PutBatcher
   readonly #store: Store
+  readonly #logVersion: () => number
 
+  /** `logVersion` returns the version of the entries that this node has applied. */
   constructor(
     port: Port,
     store: Store,
-    options: RaftClientOptions & { readonly pipelineMax: number },
+    options: RaftClientOptions & { readonly pipelineMax: number; readonly entryBytesMax: number },
+    logVersion: () => number,
   ) {
-    const open = (): Session => new TryRaftClient(port, options, storeFormat)
+    const open = (): Session => new TryRaftClient(port, options, commandFormat)
     const shared = (): Lane => {
       const session = open()
       const queue = new FairQueue(options.pipelineMax)
@@ -61,7 +72,12 @@ export class WriteForwarder {
       },
     }
     this.#costly = { queue: new FairQueue(1), propose: this.#large.propose }
+    this.#puts = new PutBatcher(
+      (puts, limits) => this.#small.propose(puts, limits) as Promise<Outcome<PutsResult>>,
+      options.entryBytesMax,
+    )
     this.#store = store
+    this.#logVersion = logVersion
   }
 
   /** @throws {StatusError} if the write was not sent. */
@@ -77,7 +93,9 @@ export class WriteForwarder {
     }
     try {
       if (leftMs <= 0) throw etcdError('timeout')
-      return await propose(op, { timeoutMs: leftMs })
+      const put = this.#logVersion() >= putsLogVersion ? this.#puts.plainPutIn(op) : undefined
+      if (put !== undefined) return await this.#puts.propose(put, leftMs)
+      return (await propose(op, { timeoutMs: leftMs })) as Outcome<StoreValue>
     } finally {
       queue.release()
     }
