@@ -9,7 +9,7 @@ import { type RunningEtcd, startEtcd, type StartEtcdOptions } from '@lockstep/ra
 import { journal } from '@lockstep/raft/internal/etcd'
 import type { Command } from 'commander'
 import { refuseMisplacedDisk } from '../terminal/misplaced-disk.ts'
-import { limitHeapGrowth, enlargeHeap } from '../terminal/heap.ts'
+import { enlargeHeap, limitHeapGrowth, releaseStartupMemory } from '../terminal/heap.ts'
 import { printDiagnostic, printLine } from '../terminal/output.ts'
 import { untilNodeEnds } from '../terminal/refused-node.ts'
 import { UsageError } from '../terminal/usage.ts'
@@ -37,6 +37,7 @@ async function etcdCommand(flags: EtcdFlags): Promise<void> {
   const options = etcdOptionsOf(flags)
   enlargeHeap(heapPerQuota * (flags.quotaBackendBytes ?? 0))
   limitHeapGrowth()
+  releaseStartupMemory()
   if (existsSync(join(options.directory, 'member', 'wal'))) {
     throw new UsageError(
       `${options.directory} holds the data of a real etcd, which Lockstep cannot read. Choose another --data-dir, and copy the keys with 'etcdctl make-mirror'.`,

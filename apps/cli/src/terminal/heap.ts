@@ -1,5 +1,6 @@
 /** Heap tuning for servers that keep their data in memory. */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
 
 const mebibyte = 1024 * 1024
 /** About how much garbage may pile up between two full collections of a heap that is not large. */
@@ -20,6 +21,16 @@ export function limitHeapGrowth(): void {
   }
   adjust()
   setInterval(adjust, 1000).unref()
+}
+
+/**
+ * Loading the modules grows the nursery, and an idle server never collects again. This gives that memory back, about
+ * a tenth of the process. It takes time in proportion to the heap, so call it before any data is loaded.
+ */
+export function releaseStartupMemory(): void {
+  setFlagsFromString('--expose-gc')
+  const collect = runInNewContext('gc') as NodeJS.GCFunction
+  collect({ type: 'major', flavor: 'last-resort' })
 }
 
 /**
