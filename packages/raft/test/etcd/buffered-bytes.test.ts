@@ -20,6 +20,7 @@ test('once all connections together hold too much, those beyond their share are 
   expect(areFull()).toEqual([false, true, true, true, true])
   greedy.pop()?.close()
   expect(areFull()).toEqual([false, false, false, false])
+  expect(gateway.bufferedBytes).toBe(2_000_000 + 3 * bufferedBytesMax.connection)
 })
 
 test('what arrives for a busy handler is counted, and reaches it later in its order', () => {
