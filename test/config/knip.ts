@@ -15,7 +15,7 @@ const tools: readonly string[] = [
 /** `npm run knip`. The extras are in no workspace's manifest, so knip would call them unlisted. */
 export default {
   ...settings,
-  ignoreBinaries: ['biome', 'knip', 'oxlint'],
+  ignoreBinaries: ['biome', 'h2spec', 'knip', 'oxlint'],
   ignoreDependencies: extraPackages().filter((name) => !tools.includes(name)),
   // An unused extra shows as a hint to remove it from that list.
   treatConfigHintsAsErrors: true,

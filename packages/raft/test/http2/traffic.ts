@@ -17,7 +17,7 @@ import {
 } from './wire.ts'
 
 const byte = fc.oneof(fc.integer({ min: 0x21, max: 0x7e }), fc.integer({ min: 0x80, max: 0xff }))
-export const anyValue = fc.string({
+const anyValue = fc.string({
   unit: byte.map((code) => String.fromCharCode(code)),
   maxLength: 200,
   size: 'max',
