@@ -12,9 +12,13 @@ export function subjectOf<Op, Value>({ core }: Evidence<Op, Value>): Operation<O
 
 /** The operations that a verdict cites, in the order of their calls. Most of an unreduced core is innocent. */
 export function citedIn<Op, Value>(evidence: Evidence<Op, Value>): readonly Operation<Op, Value>[] {
-  const { core, context, minimal, suspects = [], stuckAt = subjectOf(evidence) } = evidence
-  const cited = minimal ? [...core, ...context] : suspects.length > 0 ? suspects : [stuckAt]
+  const cited = evidence.minimal ? [...evidence.core, ...evidence.context] : blamedIn(evidence)
   return cited.toSorted((a, b) => a.calledAt - b.calledAt)
+}
+
+function blamedIn<Op, Value>(evidence: Evidence<Op, Value>): readonly Operation<Op, Value>[] {
+  const { suspects = [], stuckAt = subjectOf(evidence) } = evidence
+  return suspects.length > 0 ? suspects : [stuckAt]
 }
 
 /**

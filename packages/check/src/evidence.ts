@@ -1,6 +1,7 @@
-import type { Model } from './model.ts'
+import { type Model, narrowed } from './model.ts'
 import { type Operation, withUnknownOutcome } from './operation.ts'
 import { PartitionSearch } from './partition-search.ts'
+import { checkZones } from './shortcuts/zones.ts'
 import { type DeadEnd, firstUnordered, suspectsOf } from './suspects.ts'
 
 /**
@@ -23,7 +24,8 @@ export interface Evidence<Op = unknown, Value = unknown> {
   readonly minimal: boolean
   /**
    * Operations of which each could be the only wrong one: with its outcome unknown, an order leads past the
-   * conflict. There may be more. None is looked for if the core is one operation.
+   * conflict. There may be more. None is looked for if the core is one operation. They are searched when
+   * this property is first read.
    */
   readonly suspects?: readonly Operation<Op, Value>[]
   /** The operation at which the search got stuck. It need not be wrong. */
@@ -58,14 +60,55 @@ export function evidenceOf<Op, Value, State>(
   stepsMax: number,
 ): Evidence<Op, Value> {
   const stuckAt = firstUnordered(operations, deadEnd)
-  const reduction = new Reduction(model, operations, deadEnd.blocked.returnedAt, stepsMax)
+  const blockedAt = deadEnd.blocked.returnedAt
+  const involved = operations.filter(
+    ({ outcome, calledAt }) => outcome.known && calledAt <= blockedAt,
+  )
+  const reduction = new Reduction(model, operations, nearest(involved, blockedAt), stepsMax)
   reduction.grow([stuckAt, deadEnd.blocked])
-  const reduced = reduction.reduce()
-  const { core, minimal } = reduced
-  const candidates = nearest(core, stuckAt.returnedAt).slice(0, candidatesMax)
-  const isAlone = minimal && core.length === 1
-  const suspects = isAlone ? [] : suspectsOf(model, operations, deadEnd, candidates)
-  return { partition, ...reduced, suspects, stuckAt }
+  return withSuspects({ partition, ...reduction.reduce(), stuckAt }, (core) => {
+    const candidates = nearest(core, stuckAt.returnedAt).slice(0, candidatesMax)
+    return suspectsOf(narrowed(model, operations), operations, deadEnd, candidates)
+  })
+}
+
+/** Finds the evidence within a conflict of zones. A suspect is proved by the order that the zones give without it. */
+export function conflictEvidenceOf<Op, Value, State>(
+  model: Model<Op, Value, State>,
+  partition: string | undefined,
+  operations: readonly Operation<Op, Value>[],
+  conflict: readonly Operation<Op, Value>[],
+  stepsMax: number,
+): Evidence<Op, Value> {
+  const stuckAt = conflict.reduce((a, b) => (b.returnedAt > a.returnedAt ? b : a))
+  const reduction = new Reduction(
+    model,
+    operations,
+    nearest(conflict, stuckAt.returnedAt),
+    stepsMax,
+  )
+  return withSuspects({ partition, ...reduction.reduce(), stuckAt }, (core) =>
+    nearest(core, stuckAt.returnedAt).filter((candidate) => {
+      const relaxed = operations.map((one) => (one === candidate ? withUnknownOutcome(one) : one))
+      return checkZones(model, relaxed).order !== undefined
+    }),
+  )
+}
+
+/** Adds suspects that are searched on demand, because the verdict on a minimal core does not name them. */
+function withSuspects<Op, Value>(
+  evidence: Evidence<Op, Value>,
+  suspectsIn: (core: readonly Operation<Op, Value>[]) => readonly Operation<Op, Value>[],
+): Evidence<Op, Value> {
+  const { core, minimal } = evidence
+  let suspects: readonly Operation<Op, Value>[] | undefined =
+    minimal && core.length === 1 ? [] : undefined
+  return {
+    ...evidence,
+    get suspects() {
+      return (suspects ??= suspectsIn(core))
+    },
+  }
 }
 
 /** Sorts operations with a known outcome by the distance of their returns from a time. */
@@ -89,19 +132,17 @@ class Reduction<Op, Value, State> {
   readonly #involved: readonly number[]
   /** The ids of the smallest set of operations that is known to be illegal. */
   #core: Set<number>
+  /** The attempts with the present core less one operation, by that operation's id. */
+  readonly #attemptsWithout = new Map<number, Attempt<Op, Value>>()
   #stepsLeft: number
 
   constructor(
     model: Model<Op, Value, State>,
     operations: readonly Operation<Op, Value>[],
-    blockedAt: number,
+    involved: readonly Operation<Op, Value>[],
     stepsMax: number,
   ) {
-    const involved = nearest(
-      operations.filter(({ outcome, calledAt }) => outcome.known && calledAt <= blockedAt),
-      blockedAt,
-    )
-    const end = involved.reduce((latest, { returnedAt }) => Math.max(latest, returnedAt), blockedAt)
+    const end = involved.reduce((latest, { returnedAt }) => Math.max(latest, returnedAt), -Infinity)
     this.#model = model
     this.#operations = operations.filter(({ calledAt }) => calledAt <= end)
     this.#relaxed = this.#operations.map(withUnknownOutcome)
@@ -157,9 +198,15 @@ class Reduction<Op, Value, State> {
     const ids = [...this.#core].toReversed()
     for (let from = 0; from < ids.length; from += chunk) {
       if (this.#stepsLeft <= 0) return false
-      const { progress, core } = this.#attemptWithout(ids.slice(from, from + chunk))
-      if (progress === 'running') isConclusive = false
-      if (progress === 'illegal') this.#core = core
+      const core = this.#coreWithout(ids.slice(from, from + chunk))
+      const attempt = this.#attempt(core)
+      if (attempt.progress === 'running') isConclusive = false
+      if (attempt.progress === 'illegal') {
+        this.#core = core
+        this.#attemptsWithout.clear()
+      } else if (chunk === 1) {
+        this.#attemptsWithout.set(ids[from]!, attempt)
+      }
     }
     return isConclusive
   }
@@ -169,7 +216,7 @@ class Reduction<Op, Value, State> {
     const context = new Set<number>()
     for (const id of this.#core) {
       if (this.#stepsLeft <= 0) break
-      const attempt = this.#attemptWithout([id])
+      const attempt = this.#attemptsWithout.get(id) ?? this.#attempt(this.#coreWithout([id]))
       if (attempt.progress !== 'legal') continue
       for (const operation of this.#needed(attempt.linearization)) {
         if (!this.#core.has(operation.id)) context.add(operation.id)
@@ -178,10 +225,10 @@ class Reduction<Op, Value, State> {
     return context
   }
 
-  #attemptWithout(ids: readonly number[]): Attempt<Op, Value> & { readonly core: Set<number> } {
+  #coreWithout(ids: readonly number[]): Set<number> {
     const core = new Set(this.#core)
     for (const id of ids) core.delete(id)
-    return { ...this.#attempt(core), core }
+    return core
   }
 
   #attempt(core: ReadonlySet<number>): Attempt<Op, Value> {
@@ -191,7 +238,7 @@ class Reduction<Op, Value, State> {
     const relaxed = this.#operations.map((operation, index) =>
       core.has(operation.id) ? operation : this.#relaxed[index]!,
     )
-    const search = new PartitionSearch(this.#model, relaxed)
+    const search = new PartitionSearch(narrowed(this.#model, relaxed), relaxed)
     const progress = search.run(Math.min(attemptStepsMax, this.#stepsLeft))
     this.#stepsLeft -= search.steps
     if (progress !== 'legal') return { progress }

@@ -8,6 +8,7 @@ export {
   type LinearizabilityOptions,
 } from './linearizability.ts'
 export type { Cell, Cells, Model, Needs, Outcome, Overwrites, Partition } from './model.ts'
+export { type AppendOp, keyValueWithAppend } from './models/appends.ts'
 export { describing, type Ending } from './models/description.ts'
 export { keyValue, type KvOp, type KvValue } from './models/key-value.ts'
 export {

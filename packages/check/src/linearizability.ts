@@ -22,6 +22,9 @@
  * - partitions that are checked separately;
  * - operations with an unknown outcome are tried only if nothing else helps (see `PartitionSearch`).
  *
+ * Long histories also get shortcuts: a `Sweep` where few operations overlap, and two for registers with many
+ * clients (see `PartitionCheck`). A shortcut only proves. What it cannot decide goes to the search.
+ *
  * Operations that touch in time count as overlapping, unless they belong to one client. An operation with an
  * unknown outcome may take effect at any time after its call, or never.
  */
@@ -29,7 +32,9 @@ import { type History, type Verdict, worded } from '@lockstep/process'
 import { warnOfMisspelling } from '@lockstep/process/internal'
 import type { Model } from './model.ts'
 import type { LinearizabilityResult } from './result.ts'
-import { LinearizabilitySearch, type SearchLimits, sliceSteps } from './search.ts'
+import { defaultStepsMax, HistorySearch, type SearchLimits, sliceSteps } from './search.ts'
+import { Sweep } from './shortcuts/sweep.ts'
+import { defaultThresholds, type Thresholds } from './shortcuts/thresholds.ts'
 
 /** The limits of a check. */
 export interface LinearizabilityOptions extends SearchLimits {
@@ -61,10 +66,27 @@ export function checkLinearizable<Op, Value, State>(
   options: LinearizabilityOptions = {},
 ): LinearizabilityResult<Op, Value> {
   warnOfMisspelling(options, ['keepGoing'])
-  const search = new LinearizabilitySearch(model, history, options)
-  while (search.run(sliceSteps) === 'running') {
-    if (options.keepGoing?.() === false)
-      search.stop(worded('check.stopped', 'the search was told to stop'))
-  }
+  return checkWithThresholds(model, history, options, defaultThresholds)
+}
+
+/** `checkLinearizable`, with a choice of when the shortcuts run. */
+export function checkWithThresholds<Op, Value, State>(
+  model: Model<Op, Value, State>,
+  history: History<Op, Value>,
+  options: LinearizabilityOptions,
+  thresholds: Thresholds,
+): LinearizabilityResult<Op, Value> {
+  let isStopped = false
+  const goesOn = (): boolean => !(isStopped ||= options.keepGoing?.() === false)
+  const sweep = new Sweep(model, history)
+  // The sweep's orders count a step for each operation, so they must fit within the limit.
+  let isSweeping =
+    history.length >= thresholds.sweepEventsMin &&
+    history.length <= (options.stepsMax ?? defaultStepsMax)
+  while (isSweeping) isSweeping = sweep.run(sliceSteps) && goesOn()
+  const search = new HistorySearch(model, history, options, sweep.finish(), thresholds)
+  let isSearching = !isStopped
+  while (isSearching) isSearching = search.run(sliceSteps) === 'running' && goesOn()
+  if (isStopped) search.stop(worded('check.stopped', 'the search was told to stop'))
   return search.result()
 }

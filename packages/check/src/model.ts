@@ -38,10 +38,25 @@ export interface Model<Op, Value, State> {
   readonly cells?: Cells<Op, Value>
   /** Lets a long search see its dead ends early. It is ignored without `effect`. */
   readonly needs?: Needs<Op, Value>
+  /**
+   * Returns a model with fewer states that allows exactly the same orders of these operations, which belong to one
+   * partition. It may merge the states that none of them can tell apart. The search then uses that model.
+   */
+  narrowedTo?(
+    operations: readonly { readonly op: Op; readonly outcome: Outcome<Value> }[],
+  ): Model<Op, Value, unknown>
   /** Describes an operation in English, such as 'get by c3 returned 1' or 'put 2 by c1'. */
   describe(op: Op, outcome: Outcome<Value>, client: string): string
   /** The description as a fact. A violation has a fact only if this `text` equals the description. */
   report?(op: Op, outcome: Outcome<Value>, client: string): WordedFact
+}
+
+/** The model with which to search these operations. */
+export function narrowed<Op, Value, State>(
+  model: Model<Op, Value, State>,
+  operations: readonly { readonly op: Op; readonly outcome: Outcome<Value> }[],
+): Model<Op, Value, unknown> {
+  return model.narrowedTo?.(operations) ?? model
 }
 
 /** Says how a model divides operations. */

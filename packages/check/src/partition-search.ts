@@ -98,16 +98,20 @@ export class PartitionSearch<Op, Value, State> {
     this.#calls = new EventList(this.#operations, known.length)
     this.#linearized = new LinearizedSet(known.length, unknown.length)
     this.#memo = memo
-    this.#isReadOnly = this.#operations.map(
-      ({ op, outcome }) => model.effect !== undefined && model.effect(op, outcome) === undefined,
-    )
-    this.#predecessors = predecessorsOf(model, byCall, known, unknown)
+    const effects = this.#operations.map(({ op, outcome }) => model.effect?.(op, outcome))
+    this.#isReadOnly = effects.map((effect) => model.effect !== undefined && effect === undefined)
+    this.#predecessors = predecessorsOf(byCall, this.#operations, known.length, effects)
     this.#state = model.init
     this.#cursor = this.#calls.firstKnown
   }
 
   get memoEntries(): number {
     return this.#memo.size
+  }
+
+  /** The most operations with a known outcome that were in one order so far. */
+  get ordered(): number {
+    return Math.max(this.#longestKnown, this.#known - this.#remaining)
   }
 
   /** Replaces the model's initial state. It must be called before `run`. */
@@ -305,27 +309,29 @@ interface Frame<State> {
  * - Several unknown operations may have the same effect. Then the earlier one comes first. This
  *   rule leaves out operations that already wait for another one of their client.
  */
-function predecessorsOf<Op, Value, State>(
-  model: Model<Op, Value, State>,
+function predecessorsOf<Op, Value>(
   byCall: readonly Operation<Op, Value>[],
-  known: readonly Operation<Op, Value>[],
-  unknown: readonly Operation<Op, Value>[],
+  numbered: readonly Operation<Op, Value>[],
+  known: number,
+  effects: readonly (string | undefined)[],
 ): readonly number[] {
-  const unknownNumbers = new Map(unknown.map((operation, at) => [operation, known.length + at]))
+  const needed = numbered.map(() => -1)
   const lastOfClient = new Map<string, number>()
-  const needed = known.concat(unknown).map(() => -1)
+  let unknownNumbers: Map<Operation<Op, Value>, number> | undefined
   let knownSoFar = 0
   for (const operation of byCall) {
-    const number = operation.outcome.known ? knownSoFar++ : unknownNumbers.get(operation)
-    if (number === undefined) continue
     const last = lastOfClient.get(operation.client)
-    if (last !== undefined && known[last]!.returnedAt === operation.calledAt) needed[number] = last
-    if (operation.outcome.known) lastOfClient.set(operation.client, number)
+    if (last !== undefined && numbered[last]!.returnedAt === operation.calledAt) {
+      unknownNumbers ??= new Map(numbered.slice(known).map((one, at) => [one, known + at]))
+      const number = operation.outcome.known ? knownSoFar : unknownNumbers.get(operation)
+      if (number !== undefined) needed[number] = last
+    }
+    if (operation.outcome.known) lastOfClient.set(operation.client, knownSoFar++)
   }
   const lastOfEffect = new Map<string, number>()
-  for (const [{ op, outcome }, number] of unknownNumbers) {
-    const effect = needed[number] === -1 ? model.effect?.(op, outcome) : undefined
-    if (effect === undefined) continue
+  for (let number = known; number < numbered.length; number++) {
+    const effect = effects[number]
+    if (effect === undefined || needed[number] !== -1) continue
     needed[number] = lastOfEffect.get(effect) ?? -1
     lastOfEffect.set(effect, number)
   }

@@ -1,10 +1,12 @@
 import { type FactValue, type History, worded, type WordedFact } from '@lockstep/process'
 import { warnOfMisspelling } from '@lockstep/process/internal'
-import { type Evidence, evidenceOf } from './evidence.ts'
+import type { Evidence } from './evidence.ts'
 import type { Model } from './model.ts'
 import { type Operation, operationsOf } from './operation.ts'
-import { PartitionSearch } from './partition-search.ts'
+import { PartitionCheck } from './partition-check.ts'
 import type { Answer, LinearizabilityResult, PartitionResult } from './result.ts'
+import type { SweptPartition } from './shortcuts/sweep.ts'
+import { defaultThresholds, type Thresholds } from './shortcuts/thresholds.ts'
 import { countOf, noSuccess, verdictOf } from './verdict.ts'
 
 /** Limits a search. At a limit, the result is `unknown`. */
@@ -21,26 +23,23 @@ export interface SearchLimits {
   readonly evidenceStepsMax?: number
 }
 
+/** The default of `stepsMax`. */
+export const defaultStepsMax = 10_000_000
+
 /** The steps in one partition's time slice. */
 export const sliceSteps = 20_000
 
-/**
- * Searches all partitions of a history.
- *
- * The partitions take turns. So a violation in one partition is found even if another one would need hours
- * and all the memory. The search ends at the first violation.
- *
- * The search can run in small pieces, for example in a worker that also handles messages.
- */
-export class LinearizabilitySearch<Op, Value, State> {
+/** Lets the partitions of a history take turns, apart from those that a sweep has ordered. */
+export class HistorySearch<Op, Value, State> {
   readonly #model: Model<Op, Value, State>
   readonly #limits: Required<SearchLimits>
+  readonly #thresholds: Thresholds
   readonly #partitions: readonly PartitionState<Op, Value, State>[]
   /** The undecided partitions, in round-robin order. */
   readonly #queue: PartitionState<Op, Value, State>[]
   readonly #hasNoSuccess: boolean
   #evidence: Evidence<Op, Value> | undefined
-  #steps = 0
+  #steps: number
   /** The current number of memo entries of the queued partitions. */
   #entries = 0
 
@@ -48,24 +47,30 @@ export class LinearizabilitySearch<Op, Value, State> {
   constructor(
     model: Model<Op, Value, State>,
     history: History<Op, Value>,
-    limits: SearchLimits = {},
+    limits: SearchLimits,
+    swept: readonly SweptPartition[],
+    thresholds: Thresholds,
   ) {
     warnOfMisspelling(limits, ['stepsMax', 'memoEntriesMax', 'evidenceStepsMax'])
     this.#model = model
     this.#limits = {
-      stepsMax: limits.stepsMax ?? 10_000_000,
+      stepsMax: limits.stepsMax ?? defaultStepsMax,
       memoEntriesMax: limits.memoEntriesMax ?? 500_000,
       evidenceStepsMax: limits.evidenceStepsMax ?? 3_000_000,
     }
-    this.#partitions = partitionsOf(model, operationsOf(history))
-    this.#queue = [...this.#partitions]
+    this.#thresholds = thresholds
+    this.#partitions = partitionsOf(model, history, swept)
+    this.#queue = this.#partitions.filter(({ result }) => result === undefined)
+    this.#steps = this.#partitions.reduce((sum, { result }) => sum + (result?.steps ?? 0), 0)
     this.#hasNoSuccess = history.length > 0 && !history.some(({ type }) => type === 'ok')
   }
 
-  /** Takes up to `steps` steps. If there is a violation, the steps for its evidence are extra. */
+  /**
+   * Takes up to `steps` steps. If there is a violation, the steps for its evidence are extra, and so are
+   * those of an order that a shortcut finds.
+   */
   run(steps: number): 'running' | Answer {
-    const end = this.#steps + steps
-    while (this.#queue.length > 0 && this.#steps < end) this.#runSlice(end - this.#steps)
+    for (let left = steps; this.#queue.length > 0 && left > 0;) left -= this.#runSlice(left)
     if (this.#queue.length > 0) return 'running'
     if (this.#evidence !== undefined) return 'illegal'
     return this.#partitions.every(({ result }) => result?.answer === 'legal') ? 'legal' : 'unknown'
@@ -90,7 +95,7 @@ export class LinearizabilitySearch<Op, Value, State> {
       verdict: this.#hasNoSuccess
         ? noSuccess
         : verdictOf(this.#model, partitions, evidence, reason),
-      operations: this.#partitions.reduce((sum, { operations }) => sum + operations.length, 0),
+      operations: partitions.reduce((sum, { operations }) => sum + operations, 0),
       partitions,
       steps: this.#steps,
       memoEntries: partitions.reduce((sum, { memoEntries }) => sum + memoEntries, 0),
@@ -98,37 +103,34 @@ export class LinearizabilitySearch<Op, Value, State> {
     }
   }
 
-  #runSlice(steps: number): void {
-    const [partition] = this.#queue.splice(0, 1)
-    if (partition === undefined) return
-    const search = (partition.search ??= new PartitionSearch(this.#model, partition.operations))
+  /** Gives the next partition its turn, and returns how many of `steps` that used. */
+  #runSlice(steps: number): number {
+    const partition = this.#queue.shift()!
+    const { name, operations } = partition
+    const search = (partition.search ??= new PartitionCheck(
+      this.#model,
+      operations,
+      this.#thresholds,
+    ))
     const stepsBefore = search.steps
     const entriesBefore = search.memoEntries
-    const { stepsMax, memoEntriesMax } = this.#limits
-    const left = Math.min(stepsMax - this.#steps, memoEntriesMax - this.#entries)
-    const progress = search.run(Math.min(sliceSteps, steps, left))
+    const { stepsMax, memoEntriesMax, evidenceStepsMax } = this.#limits
+    const stepsLeft = stepsMax - this.#steps
+    const entriesLeft = memoEntriesMax - this.#entries
+    const slice = Math.min(sliceSteps, steps, stepsLeft, entriesLeft)
+    const progress = search.run(slice, stepsLeft, entriesLeft)
     this.#steps += search.steps - stepsBefore
     this.#entries += search.memoEntries - entriesBefore
     if (progress === 'running') {
       this.#queue.push(partition)
       this.#enforceLimits()
-      return
+      return Math.max(0, slice)
     }
     this.#entries -= search.memoEntries
-    if (progress === 'illegal') this.#endWithViolation(partition, search)
-    else conclude(partition, 'legal')
-  }
-
-  #endWithViolation(
-    partition: PartitionState<Op, Value, State>,
-    search: PartitionSearch<Op, Value, State>,
-  ): void {
-    const stepsMax = this.#limits.evidenceStepsMax
-    const { name, operations } = partition
-    const deadEnd = { order: search.linearization(), blocked: search.blocked() }
-    this.#evidence = evidenceOf(this.#model, name, operations, deadEnd, stepsMax)
-    conclude(partition, 'illegal')
-    this.stop('the search ended at a violation elsewhere')
+    if (progress === 'illegal') this.#evidence = search.evidence(name, evidenceStepsMax)
+    conclude(partition, progress)
+    if (progress === 'illegal') this.stop('the search ended at a violation elsewhere')
+    return search.steps - stepsBefore
   }
 
   #enforceLimits(): void {
@@ -148,34 +150,93 @@ export class LinearizabilitySearch<Op, Value, State> {
   }
 }
 
+/**
+ * Searches all partitions of a history.
+ *
+ * The partitions take turns. So a violation in one partition is found even if another one would need hours
+ * and all the memory. The search ends at the first violation.
+ *
+ * The search can run in small pieces, for example in a worker that also handles messages.
+ */
+export class LinearizabilitySearch<Op, Value, State> extends HistorySearch<Op, Value, State> {
+  /** @throws `MalformedHistory` if no clients can have recorded this history. */
+  constructor(
+    model: Model<Op, Value, State>,
+    history: History<Op, Value>,
+    limits: SearchLimits = {},
+  ) {
+    super(model, history, limits, [], defaultThresholds)
+  }
+}
+
 interface PartitionState<Op, Value, State> {
   readonly name: string | undefined
+  /** Empty if a sweep has decided the partition. */
   readonly operations: readonly Operation<Op, Value>[]
   /** Exists from the first time slice until the partition is decided. */
-  search: PartitionSearch<Op, Value, State> | undefined
+  search: PartitionCheck<Op, Value, State> | undefined
   result: PartitionResult | undefined
   /** Why the result is unknown. */
   reason?: FactValue | undefined
 }
 
 function partitionsOf<Op, Value, State>(
-  { partition }: Model<Op, Value, State>,
-  operations: readonly Operation<Op, Value>[],
+  model: Model<Op, Value, State>,
+  history: History<Op, Value>,
+  swept: readonly SweptPartition[],
 ): PartitionState<Op, Value, State>[] {
+  const undecided = new Set(swept.filter((one) => !one.linearization).map(({ name }) => name))
+  if (undecided.size === swept.length) {
+    return Array.from(groupsOf(model, history), ([name, operations]) => ({
+      name,
+      operations,
+      search: undefined,
+      result: undefined,
+    }))
+  }
+  const groups = groupsOf(model, undecided.size === 0 ? [] : eventsIn(undecided, model, history))
+  return swept.map(({ name, operations, linearization }) => ({
+    name,
+    operations: groups.get(name) ?? [],
+    search: undefined,
+    result: linearization && {
+      name,
+      answer: 'legal',
+      operations,
+      linearization,
+      steps: linearization.length,
+      memoEntries: 0,
+    },
+  }))
+}
+
+/** The events of some partitions of a well-formed history. */
+function eventsIn<Op, Value, State>(
+  names: ReadonlySet<string | undefined>,
+  { partition }: Model<Op, Value, State>,
+  history: History<Op, Value>,
+): History<Op, Value> {
+  const open = new Set<number>()
+  return history.filter((event) => {
+    if (event.type !== 'invoke') return open.delete(event.id)
+    if (names.has(partition?.of(event.op))) open.add(event.id)
+    return open.has(event.id)
+  })
+}
+
+function groupsOf<Op, Value, State>(
+  { partition }: Model<Op, Value, State>,
+  history: History<Op, Value>,
+): ReadonlyMap<string | undefined, readonly Operation<Op, Value>[]> {
   const groups = new Map<string | undefined, Operation<Op, Value>[]>()
-  for (const operation of operations) {
-    const name = partition?.of(operation.op)
+  if (partition === undefined) return groups.set(undefined, operationsOf(history))
+  for (const operation of operationsOf(history)) {
+    const name = partition.of(operation.op)
     const members = groups.get(name)
     if (members === undefined) groups.set(name, [operation])
     else members.push(operation)
   }
-  if (partition === undefined && operations.length === 0) groups.set(undefined, [])
-  return Array.from(groups, ([name, members]) => ({
-    name,
-    operations: members,
-    search: undefined,
-    result: undefined,
-  }))
+  return groups
 }
 
 /** Sets the result and frees the memory of the search. */

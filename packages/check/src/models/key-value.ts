@@ -27,10 +27,10 @@ export type KvValue =
 /** A key-value store that is empty at first. Each key is checked separately, so the state is the value of one key. */
 export const keyValue: Model<KvOp, KvValue, string | null> = {
   init: null,
-  step(state, op, outcome) {
-    const [after, response] = applyKv(state, op)
-    return !outcome.known || isSameResponse(outcome.value, response) ? after : undefined
-  },
+  step: (state, op, outcome) =>
+    !outcome.known || isSameResponse(outcome.value, responseTo(state, op))
+      ? valueAfter(state, op)
+      : undefined,
   equal: (a, b) => a === b,
   hash: (state) => (state === null ? 0 : hashText(state)),
   partition: { noun: 'key', of: ({ key }) => key },
@@ -48,17 +48,25 @@ export function applyKv(
   state: string | null,
   op: KvOp,
 ): readonly [after: string | null, response: KvValue] {
+  return [valueAfter(state, op), responseTo(state, op)]
+}
+
+function valueAfter(state: string | null, op: KvOp): string | null {
+  if (op.type === 'put') return op.value
+  if (op.type === 'delete') return null
+  return op.type === 'cas' && state === op.from ? op.to : state
+}
+
+function responseTo(state: string | null, op: KvOp): KvValue {
   switch (op.type) {
     case 'get':
-      return [state, { type: 'value', value: state }]
+      return { type: 'value', value: state }
     case 'put':
-      return [op.value, { type: 'done' }]
+      return { type: 'done' }
     case 'delete':
-      return [null, { type: 'deleted', existed: state !== null }]
-    case 'cas': {
-      const swapped = state === op.from
-      return [swapped ? op.to : state, { type: 'swapped', swapped }]
-    }
+      return { type: 'deleted', existed: state !== null }
+    case 'cas':
+      return { type: 'swapped', swapped: state === op.from }
     default:
       return unreachable(op)
   }
@@ -94,7 +102,8 @@ export function isSameResponse(a: Response, b: Response): boolean {
   return a.type === b.type
 }
 
-function effectOf(op: KvOp, outcome: Outcome<KvValue>): string | undefined {
+/** Names the effect of an operation, as `Model.effect` does. */
+export function effectOf(op: KvOp, outcome: Outcome<KvValue>): string | undefined {
   const response = outcome.known ? outcome.value : undefined
   switch (op.type) {
     case 'get':
@@ -111,7 +120,8 @@ function effectOf(op: KvOp, outcome: Outcome<KvValue>): string | undefined {
   }
 }
 
-function requestOf(op: KvOp): string | WordedFact {
+/** Describes a request for the evidence of a violation. */
+export function requestOf(op: KvOp): string | WordedFact {
   if (op.type !== 'cas') return op.type === 'put' ? `put ${op.value}` : op.type
   return worded('check.cas', 'cas {from} to {to}', { from: labelOf(op.from), to: labelOf(op.to) })
 }
