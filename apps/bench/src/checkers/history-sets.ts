@@ -1,26 +1,26 @@
 /** The histories on which Porcupine and our checker are compared: Porcupine's own test data, and generated ones. */
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { KvOp, KvValue } from '@lockstep/check'
+import type { AppendOp, KvValue } from '@lockstep/check'
 import { generateHistory, seededDraws, type Workload } from '@lockstep/check/internal'
 import type { History, HistoryEvent } from '@lockstep/process'
 
-export type StoreOp =
-  KvOp | { readonly type: 'append'; readonly key: string; readonly value: string }
+type Event = HistoryEvent<AppendOp, KvValue>
 
-type Event = HistoryEvent<StoreOp, KvValue>
+/** Our model. A plain one has only what a model of Porcupine has too. */
+export type ModelName = 'keyValue' | 'keyValueWithAppend' | 'plain'
 
 export interface HistorySet {
   readonly name: string
-  readonly hasAppends: boolean
-  readonly histories: readonly History<StoreOp, KvValue>[]
+  readonly models: readonly ModelName[]
+  readonly histories: readonly History<AppendOp, KvValue>[]
 }
 
 /** One line of a file, apart from its time. */
 interface Line {
   readonly process: string
   readonly type: string
-  readonly op: StoreOp
+  readonly op: AppendOp
   readonly value: KvValue
 }
 
@@ -45,16 +45,20 @@ export async function historySets(testData: string): Promise<readonly HistorySet
   }
   const generated = (name: string, changes: Partial<Workload>): HistorySet => ({
     name,
-    hasAppends: false,
+    models: ['keyValue', 'plain'],
     histories: [generateHistory({ ...base, ...changes }, seededDraws())],
   })
   return [
     {
       name: "Jepsen's runs of etcd",
-      hasAppends: false,
+      models: ['keyValue', 'plain'],
       histories: await read('jepsen', jepsenLine),
     },
-    { name: 'a store with append', hasAppends: true, histories: await read('kv', appendLine) },
+    {
+      name: 'a store with append',
+      models: ['keyValueWithAppend', 'plain'],
+      histories: await read('kv', appendLine),
+    },
     generated('100,000 operations, 16 clients, 1,000 keys', {}),
     generated('20,000 operations, 8 clients, 1 key', { operations: 20_000, clients: 8, keys: 1 }),
     generated('2,000 operations, 8 clients, 4 keys, 3 % unknown', {
@@ -63,6 +67,7 @@ export async function historySets(testData: string): Promise<readonly HistorySet
       keys: 4,
       unknownShare: 0.03,
     }),
+    generated('20,000 operations, 64 clients, 1 key', { operations: 20_000, clients: 64, keys: 1 }),
   ]
 }
 

@@ -8,11 +8,14 @@ test.skipIf(!hasGo)(
   "the checker agrees with Porcupine, and with the verdicts that Porcupine's own tests expect",
   async () => {
     expect(await benchPorcupine(1)).toMatchObject([
-      { histories: 102, violated: 79 },
-      { histories: 6, violated: 3 },
-      { violated: 0 },
-      { violated: 0 },
-      { violated: 0 },
+      { model: 'keyValue', histories: 102, violated: 79, undecided: 0 },
+      { model: 'plain', histories: 102, violated: 79 },
+      { model: 'keyValueWithAppend', histories: 6, violated: 3, undecided: 0 },
+      { model: 'plain', histories: 6, violated: 3 },
+      ...Array.from({ length: 4 }, () => [
+        { model: 'keyValue', violated: 0, undecided: 0 },
+        { model: 'plain', violated: 0 },
+      ]).flat(),
     ])
   },
   300_000,
