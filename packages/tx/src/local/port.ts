@@ -16,6 +16,12 @@ export interface Statement {
   readonly counted?: Send<number>
   /** Runs a frequent query whose parsing costs the server more than its execution. @internal */
   readonly prepared?: Send<Rows>
+  /** Whether a table is at a version. It calls `verify` once, and again after DDL on the table. @internal */
+  readonly isAtVersion?: (
+    table: string,
+    version: string,
+    verify: () => Promise<boolean>,
+  ) => Promise<boolean>
 }
 
 /** The SQL fragments that differ between servers in this package's statements. */

@@ -58,7 +58,7 @@ describe.skipIf(!hasServer('mariadb'))('the round trips of AT in MariaDB', () =>
     `insert into orders values (${order}, 1)`,
   ]
 
-  test('a purchase takes 27, and 33 after an idle second', async () => {
+  test('a purchase takes 24, and 30 after an idle second', async () => {
     const { at, sent, idle, commit } = await shop()
     const tripsOf = async (order) => {
       sent.length = 0
@@ -69,9 +69,9 @@ describe.skipIf(!hasServer('mariadb'))('the round trips of AT in MariaDB', () =>
       return { shapes, others: own.length - shapes }
     }
     await tripsOf(1)
-    expect((await tripsOf(2)).others).toBe(27)
+    expect((await tripsOf(2)).others).toBe(24)
     idle()
-    expect(await tripsOf(3)).toEqual({ shapes: 3, others: 30 })
+    expect(await tripsOf(3)).toEqual({ shapes: 3, others: 27 })
   })
 
   test.each([false, true])(
@@ -82,7 +82,7 @@ describe.skipIf(!hasServer('mariadb'))('the round trips of AT in MariaDB', () =>
       expect(await rows('select n, @lockstep_branch as branch from stock')).toEqual([
         { n: 100, branch: null },
       ])
-      expect(sent.some((sql) => sql.startsWith('set @@'))).toBe(!isProxied)
+      expect(sent.some((sql) => sql.includes('@@autocommit = 0'))).toBe(!isProxied)
       const level = `(select trx_isolation_level from information_schema.innodb_trx
         where trx_mysql_thread_id = connection_id())`
       // The server fills that table anew only after 100 ms.
@@ -97,6 +97,42 @@ describe.skipIf(!hasServer('mariadb'))('the round trips of AT in MariaDB', () =>
       expect([seen.level, after.level]).toEqual(['READ COMMITTED', 'REPEATABLE READ'])
     },
   )
+
+  test.each([
+    ['commit', 1],
+    ['commit', 0],
+    ['rollback', 1],
+    ['rollback', 0],
+  ])(
+    "a statement's %s leaves its connection as it was (autocommit: %i)",
+    async (end, autocommit) => {
+      const { at, rows, name } = await shop()
+      const other = await databaseOf(`${name}_other`, 1)
+      await rows(`set autocommit = ${autocommit}`)
+      const row = end === 'commit' ? '(2, 0)' : '(2, 0), (1, 0)'
+      const outcome = await promised(at, `insert into account values ${row}`).catch(
+        (error) => error,
+      )
+      expect(outcome.errno).toBe(end === 'commit' ? undefined : 1062)
+      const [seen] = await other.query(`select id from ${name}.account where id = 2`)
+      expect(seen).toHaveLength(end === 'commit' ? 1 : 0)
+      expect(await rows('select @@autocommit + 0 as autocommit')).toEqual([{ autocommit }])
+      for (const sql of ['start transaction', 'select n from stock']) await rows(sql)
+      await other.query(`update ${name}.stock set n = 0`)
+      // Only REPEATABLE READ, the server's default, misses that change.
+      expect(await rows('select n from stock')).toEqual([{ n: 100 }])
+    },
+  )
+
+  test("a change does not commit another's open transaction", async () => {
+    const { at, rows } = await shop()
+    await promised(at, 'update stock set n = 1')
+    for (const sql of ['start transaction', 'update account set n = 0']) await rows(sql)
+    await expect(promised(at, 'insert into stock values (2, 2, 2)')).rejects.toMatchObject({
+      errno: 1568,
+    })
+    expect(await rows('select n from account')).toEqual([{ n: 100 }])
+  })
 
   test.each([
     ['update stock set n = 0', false],
@@ -230,7 +266,7 @@ describe.skipIf(!hasServer('mariadb'))('the round trips of AT in MariaDB', () =>
       const order = []
       const buy = async (buyer) => {
         const part = await at.begin({ id: `buyer/${buyer}`, timeoutMs: 60_000 })
-        await part.session.query(take)
+        await part.session.query(`${take} /* ${buyer} */`)
         order.push(buyer)
         await part.changes()
         await part.commit()
@@ -255,7 +291,7 @@ describe.skipIf(!hasServer('mariadb'))('the round trips of AT in MariaDB', () =>
     const first = promised(at, take)
     await expect.poll(() => refused.size, { timeout: 30_000 }).toBe(1)
     const second = await at.begin({ id: 'second', timeoutMs: 60_000 })
-    const failure = second.session.query(take).catch((error) => error)
+    const failure = second.session.query(`${take} /* second */`).catch((error) => error)
     await expect.poll(() => refused.size, { timeout: 30_000 }).toBe(2)
     await second.rollback()
     expect(await failure).toMatchObject({ message: expect.stringContaining('second') })

@@ -278,7 +278,7 @@ export function losingAnswerTo(statement: RegExp): Effect {
 /** What holds for the databases with undo records. */
 export function undoesAfterLostAnswers(fixture: Fixture): void {
   test('a local commit whose answer was lost is found by its undo records, and undone', () =>
-    withWest(fixture, losingAnswerTo(/commit$/), async (coordinator) => {
+    withWest(fixture, losingAnswerTo(/commit$|@@autocommit = 1/), async (coordinator) => {
       await expect(coordinator.run((global) => transfer(global, 'lost'))).rejects.toThrow(
         'the connection was closed',
       )

@@ -21,6 +21,7 @@ import { explainOwnLock } from '../own-lock.ts'
 import type { Catalog } from './catalog.ts'
 import { NotEnabledError, type Reach, reachOf } from './changed-tables.ts'
 import type { Engine, Execute } from './engine.ts'
+import { areCurrent } from './fingerprints.ts'
 import { lockingReadIn } from './locking-read.ts'
 import { isPlainRead } from './plain-read.ts'
 import { readAndLock } from './read-locks.ts'
@@ -221,7 +222,8 @@ export class AutocommitStatements<Session> {
     let [hasYielded, taken] = [false, undefined as string | undefined]
     const recorded = async (session: Session, run: Statement): Promise<Result> => {
       this.#guard.throwIfOver()
-      const result = await engine.recording(run, recording, () => work(session, run))
+      const result = await (engine.recording?.(run, recording, () => work(session, run)) ??
+        work(session, run))
       const summary = await this.#summarize(run, reach, checksKeys)
       if (summary.count > 0) {
         await this.#refuseLocked(run, summary, line)
@@ -270,9 +272,9 @@ export class AutocommitStatements<Session> {
     const { engine, markers, id } = this.#options
     if (reach.unknown !== undefined) throw new NotEnabledError(reach.unknown)
     const latest = { branch: id, after: this.#recorded.position }
-    const summary = await summaryOf(run, { engine, markers, tables: reach.tables }, latest)
+    const summary = await summaryOf(run, { engine, markers }, latest)
     const isOutdated =
-      summary.isOutdated ||
+      !(await areCurrent(engine, run, reach.tables)) ||
       (checksKeys && (await engine.keysVersion(run)) !== reach.outline.keysVersion)
     if (isOutdated) throw new OutdatedCatalogError()
     const partial = reach.tables.find(({ unrecorded }) => unrecorded?.length !== 0)

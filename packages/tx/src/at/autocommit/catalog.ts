@@ -5,6 +5,7 @@
 import type { Clock, Milliseconds } from '@lockstep/process'
 import type { Statement } from '../../local/port.ts'
 import type { Engine, Outline, Table } from './engine.ts'
+import { readFingerprints } from './fingerprints.ts'
 import { hasLayouts, layoutsOf } from './layouts.ts'
 import type { Names } from './names.ts'
 import { isGuarded, isRecorded } from './triggers.ts'
@@ -119,12 +120,12 @@ export class Catalog {
   async #readTable(run: Statement, name: string): Promise<KnownTable | undefined> {
     const engine = this.#engine
     // In this order, a migration in between outdates the fingerprint.
-    const [row = {}] = await run(`select ${engine.fingerprint(name)} as fingerprint`)
+    const [fingerprint] = await readFingerprints(engine, run, [name])
     const [table] = await engine.tables(run, [name])
     if (table === undefined) return undefined
     return {
       ...table,
-      fingerprint: String(row['fingerprint']),
+      fingerprint: String(fingerprint),
       unrecorded: await unrecordedColumns(engine, run, table),
       isGuarded: isGuarded(engine, table),
     }

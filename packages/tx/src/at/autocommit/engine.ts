@@ -153,10 +153,14 @@ export interface Engine {
   guardBody(table: string, keys: readonly string[], cascades: string): string
   /** A statement of a trigger that fails with the text, if the condition holds. */
   failIf(condition: string, text: string): string
-  /** The assignments with which the local transaction of `recording` must begin. */
+  /** The assignments with which a local transaction begins, so that the triggers record its changes until it ends. */
   assignmentsOf?(recording: Recording): string
-  /** Runs work while the triggers record its changes for the branch. */
-  recording<Value>(run: Statement, recording: Recording, work: () => Promise<Value>): Promise<Value>
+  /** For a database without variables: runs work while the triggers record its changes for the branch. */
+  recording?<Value>(
+    run: Statement,
+    recording: Recording,
+    work: () => Promise<Value>,
+  ): Promise<Value>
   /** Runs work that the connection's settings must not affect. A trigger keeps the settings of its creation. */
   withFixedSettings<Value>(run: Statement, work: () => Promise<Value>): Promise<Value>
   /** Runs a statement without foreign keys. Only for a server that cannot delete a row that refers to itself. */

@@ -1,9 +1,8 @@
-/** Everything that decides whether a statement may commit, in one round trip. */
+/** What a statement has recorded, and whether another branch has locked that, in one round trip. */
 import { TxError } from '../../core/tx-error.ts'
 import type { Markers } from '../../local/markers.ts'
 import type { Statement } from '../../local/port.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
-import type { KnownTable } from './catalog.ts'
 import type { Engine } from './engine.ts'
 
 /** The undo records of a branch after a position, which are those of its latest statement. */
@@ -15,8 +14,6 @@ interface Latest {
 interface Schema {
   readonly engine: Engine
   readonly markers: Markers
-  /** The tables that the statement may have changed. */
-  readonly tables: readonly KnownTable[]
 }
 
 /** What a statement has recorded. */
@@ -32,8 +29,6 @@ export interface Summary {
   readonly exceededRoom: string | undefined
   /** Whether another branch has changed one of these rows. */
   readonly isLocked: boolean
-  /** Whether a table is no longer as the catalog has it. */
-  readonly isOutdated: boolean
   readonly insertId: bigint
   /** The state of the branch's marker, which is locked now. */
   readonly marker: unknown
@@ -52,12 +47,12 @@ const conflicts = `from lockstep_change own
 join lockstep_change other on other.relation = own.relation and other.row_key = own.row_key
 where own.branch = ? and own.position > ? and other.branch <> own.branch limit 1`
 
-const queryOf = ({ engine, markers, tables }: Schema): string => `
+/** It names no table of the application, so a connection prepares it only once. */
+const queryOf = ({ engine, markers }: Schema): string => `
 select count(*) as count, max(position) as position, ${engine.imageBytesMax} as room,
   sum(coalesce(length(image_before), 0) + coalesce(length(image_after), 0)) as bytes,
   sum(length(image_before) not between 1 and ${engine.imageBytesMax}
     or length(image_after) not between 1 and ${engine.imageBytesMax}) as misfits,
-  ${tables.map(({ name }, at) => `${engine.fingerprint(name)} as fingerprint${at},`).join(' ')}
   ${engine.insertId} as insert_id, sum(image_after is null) as deleted,
   min(relation) as first_table, min(row_key) as first_key,
   ${markers.lockingExpression} as marker, (select 1 ${conflicts}) as is_locked
@@ -81,9 +76,6 @@ export async function summaryOf(
     hasDeleted: Number(row['deleted']) > 0,
     exceededRoom: Number(row['misfits']) > 0 ? String(row['room']) : undefined,
     isLocked: row['is_locked'] !== null,
-    isOutdated: schema.tables.some(
-      (one, at) => one.fingerprint !== String(row[`fingerprint${at}`]),
-    ),
     insertId: BigInt(String(row['insert_id'])),
     marker: row['marker'],
   }

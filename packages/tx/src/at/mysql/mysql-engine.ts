@@ -89,12 +89,6 @@ const statements: Omit<Engine, 'check' | 'outline' | 'tables' | 'columns' | 'for
     `if ${condition} then signal sqlstate '45000' set message_text = ${text(reason)}; end if`,
   assignmentsOf: ({ branch: id, insertId }) =>
     `${branch} = ${text(id)}, @lockstep_insert_id = last_insert_id(${insertId})`,
-  recording: async (run, _, work) => {
-    // If a statement of the work fails, `MysqlTransactions` resets the variable or closes the connection.
-    const value = await work()
-    await run(`set ${branch} = null`)
-    return value
-  },
   withFixedSettings: (run, work) => withSettings(run, fixedSettings, work),
   withoutForeignKeys: (run, sql) => withSettings(run, { foreign_key_checks: '0' }, () => run(sql)),
   leaveTraces,

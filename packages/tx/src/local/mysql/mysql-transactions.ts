@@ -11,7 +11,7 @@ import { StatementGuard } from '../statement-guard.ts'
 import { isCausedByRows } from '../undecided/checked-statement.ts'
 import { EarlyEndCheck } from './early-end-check.ts'
 import { GlobalLockCheck } from './global-locks.ts'
-import { beginningStatements, statementOn } from './mysql-begin.ts'
+import { boundariesOf } from './mysql-boundaries.ts'
 import { mysqlUndecidedCheck } from './mysql-check.ts'
 import {
   guardedSession,
@@ -19,6 +19,7 @@ import {
   type MysqlSession,
   type MysqlSource,
 } from './mysql-session.ts'
+import { statementOn } from './mysql-statement.ts'
 
 const dialect: SqlDialect = {
   now: 'unix_timestamp()',
@@ -31,9 +32,6 @@ const dialect: SqlDialect = {
   tableOptions: 'engine InnoDB',
   isName: (text) => text.length <= 191 && /^\p{ASCII}*$/u.test(text),
 }
-
-/** An AT statement often waits or meets a duplicate key, and should not need a new connection each time. */
-const endRecording = 'set @lockstep_branch = null'
 
 /** `ER_CANT_EXECUTE_IN_READ_ONLY_TRANSACTION` */
 const writeWhileReadOnly = 1792
@@ -71,7 +69,14 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
       await orAborted(checkMysqlServer(this.builtOn), deadline)
       const { completion, autocommits } = await orAborted(this.builtOn.defaults(), deadline)
       const direct = assignments === undefined ? undefined : await this.#directServer(deadline)
-      const isBare = use.isBare === true && autocommits
+      const { begin, commit, rollback } = boundariesOf({
+        isolation: this.options.isolation,
+        assignments,
+        isReadOnly: use.isReadOnly === true,
+        isBare: use.isBare === true && autocommits,
+        completion,
+        direct,
+      })
       const connect = (): Promise<TransactionConnection<Connection>> =>
         connectionTo(this.builtOn, deadline, branch)
       const connection = await (kept?.lend(connect) ?? connect())
@@ -82,9 +87,7 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
       const earlyEndCheck = isAt ? undefined : new EarlyEndCheck(connection)
       const run = statementOn(connection, guard, direct && this.builtOn)
       const begunWork = async (): Promise<Value> => {
-        const { isolation } = this.options
-        const beginning = { isolation, assignments, isReadOnly: use.isReadOnly === true, direct }
-        if (!isBare) for (const sql of beginningStatements(beginning)) await run(sql)
+        for (const sql of begin) await run(sql)
         const check = locks ?? (reader && mysqlUndecidedCheck(this.builtOn, connection, reader))
         const hooks = { ...(heard && { heard }), earlyEndCheck }
         return await work(guardedSession(connection.client, guard, check, hooks), run)
@@ -94,19 +97,19 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
         guard.closeForCommit()
         await earlyEndCheck?.beforeCommit()
         await locks?.beforeCommit()
-        // The application may have turned `autocommit` off since the probe, and then even a read opens a transaction.
-        await withQueryTimeout(connection.query(`${isBare ? 'rollback' : 'commit'}${completion}`))
+        for (const sql of commit) await withQueryTimeout(connection.query(sql))
         connection.release()
         return value
       } catch (error) {
         guard.close()
         const reported = guard.isBusy ? error : ((await earlyEndCheck?.explain(error)) ?? error)
         // The server rolls back what a closed connection left. After a failure or a timeout, the work could
-        // not reset its variables.
+        // not reset its variables. But an AT statement often waits or meets a duplicate key, and should not need a
+        // new connection each time.
         const isUsable = !guard.hasFailed || (isAt && isOrdinaryFailure(error))
-        const resets = isAt ? [endRecording, ...(reader?.attempts?.takeResets() ?? [])] : []
+        const resets = reader?.attempts?.takeResets() ?? []
         if (guard.isBusy) await interrupt(this.builtOn, connection)
-        else if (isUsable && !deadline.aborted) await rollBack(connection, completion, resets)
+        else if (isUsable && !deadline.aborted) await rollBack(connection, [...resets, ...rollback])
         else connection.release(true)
         throw reported
       }
@@ -140,14 +143,9 @@ function isOrdinaryFailure(error: unknown): boolean {
   return isRowLocked(error) || isCausedByRows(error) || sqlFailureOf(error) === 'conflict'
 }
 
-async function rollBack(
-  connection: SqlConnection,
-  completion: string,
-  resets: readonly string[],
-): Promise<void> {
+async function rollBack(connection: SqlConnection, statements: readonly string[]): Promise<void> {
   try {
-    for (const sql of [...resets, `rollback${completion}`])
-      await withQueryTimeout(connection.query(sql))
+    for (const sql of statements) await withQueryTimeout(connection.query(sql))
     connection.release()
   } catch {
     connection.release(true)

@@ -5,12 +5,7 @@ import {
   type SqlRunner,
   type TextRow,
 } from '@lockstep/drivers'
-import {
-  hexLiteral,
-  isPermissionDenied,
-  notePrepared,
-  withReserve,
-} from '@lockstep/drivers/internal'
+import { hexLiteral, isPermissionDenied, withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { queryTimeoutMs, withQueryTimeout } from '../query-timeout.ts'
 import { bindPositionally } from '../undecided/parameters.ts'
@@ -42,7 +37,7 @@ const truncatedValue = '1292'
 type Client = Record<
   'query' | 'execute',
   (options: object, values: unknown) => Promise<readonly [readonly TextRow[]]>
->
+> & { unprepare?(options: object): void }
 
 /** Another mode reads on a second connection: its own snapshot may be too old, and must not be fixed by us. */
 export class MysqlUndoLog implements UndoLog<MysqlShape> {
@@ -165,8 +160,10 @@ export class MysqlUndoLog implements UndoLog<MysqlShape> {
     const options = { sql: `${sql} ${unlimited}`, rowsAsArray: false, nestTables: false }
     const timeoutMs = reads.length > 0 || limit !== undefined ? testMs : queryTimeoutMs
     try {
-      if (isPrepared) notePrepared(client, options)
-      const request = client[isPrepared ? 'execute' : 'query'](options, values)
+      // The text names the branch and the time, so a prepared statement would only fill the server's memory.
+      const request = isPrepared
+        ? client.execute(options, values).finally(() => client.unprepare?.(options))
+        : client.query(options, values)
       const [rows] = await (second === undefined ? request : withQueryTimeout(request, timeoutMs))
       const isWrong =
         [...columns].some(({ isEnum }) => isEnum) && (await hasWarning(connection, truncatedValue))
