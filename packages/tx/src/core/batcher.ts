@@ -10,6 +10,8 @@ export interface BatcherOptions<Item, Result> {
   readonly sizeMax: number
   /** The longest time that a slow batch delays the next one. */
   readonly waitMs: Milliseconds
+  /** The least time from the start of one batch to that of the next, unless that is full. Default: 0. */
+  readonly intervalMs?: () => Milliseconds
   readonly clock: InterruptibleClock
 }
 
@@ -24,6 +26,7 @@ export class Batcher<Item, Result> {
   readonly #options: BatcherOptions<Item, Result>
   readonly #waiting: PendingItem<Item, Result>[] = []
   #isSending = false
+  #sentAt: Milliseconds = Number.NEGATIVE_INFINITY
 
   constructor(options: BatcherOptions<Item, Result>) {
     this.#options = options
@@ -38,18 +41,27 @@ export class Batcher<Item, Result> {
   }
 
   async #sendAll(): Promise<void> {
-    const { clock, waitMs: timeoutMs } = this.#options
+    const { clock, waitMs: timeoutMs, intervalMs } = this.#options
     this.#isSending = true
-    while (this.#waiting.length > 0)
+    while (this.#waiting.length > 0) {
+      const lingerMs = this.#sentAt + (intervalMs?.() ?? 0) - clock.elapsed()
+      if (lingerMs > 0 && this.#firstLeftOut() === -1) await clock.sleep(Math.ceil(lingerMs))
+      this.#sentAt = clock.elapsed()
       await endsWithin(this.#send(this.#next()), { clock, timeoutMs, background: true })
+    }
     this.#isSending = false
   }
 
   #next(): readonly PendingItem<Item, Result>[] {
+    const end = this.#firstLeftOut()
+    return this.#waiting.splice(0, end === -1 ? this.#waiting.length : Math.max(1, end))
+  }
+
+  /** The index of the first item for which the next batch has no room, or -1. */
+  #firstLeftOut(): number {
     const { sizeOf, sizeMax } = this.#options
     let size = 0
-    const end = this.#waiting.findIndex(({ item }) => (size += sizeOf(item)) > sizeMax)
-    return this.#waiting.splice(0, end === -1 ? this.#waiting.length : Math.max(1, end))
+    return this.#waiting.findIndex(({ item }) => (size += sizeOf(item)) > sizeMax)
   }
 
   async #send(batch: readonly PendingItem<Item, Result>[]): Promise<void> {

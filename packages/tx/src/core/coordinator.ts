@@ -53,7 +53,7 @@ import { beginIncarnation } from './begin-incarnation.ts'
 import { checkTxOptions } from './options.ts'
 import { type Recovered, recoverOnce } from './recovery.ts'
 import { resourcesByName } from './participants-by-mode.ts'
-import type { Mode, Resource, Resources } from './resource.ts'
+import type { FinishOptions, Mode, Resource, Resources } from './resource.ts'
 import { soundRules, type TxRules } from './rules.ts'
 import { isTakenOver, takenOver } from './taken-over.ts'
 import { deadlineOf, invalidTimeoutError, timedOut } from './timeout.ts'
@@ -298,8 +298,9 @@ export class Coordinator<All extends Resources> {
         'no branch commits before the decision is durable',
       )
       this.#observer.decided(transaction)
-      const completing = this.#awaitPhaseTwo(this.#complete(decision))
-      if (branches.every(({ kind }) => kind === 'at')) {
+      const isBackground = branches.every(({ kind }) => kind === 'at')
+      const completing = this.#awaitPhaseTwo(this.#complete(decision, { isBackground }))
+      if (isBackground) {
         // These branches have committed already. Only `close` waits until their undo records are gone.
         this.#active.set(
           transaction,
@@ -364,12 +365,12 @@ export class Coordinator<All extends Resources> {
   }
 
   /** Phase two: tells every participant to commit. Recovery retries those that do not respond. */
-  async #complete({ transaction, branches }: Decision): Promise<void> {
+  async #complete({ transaction, branches }: Decision, options: FinishOptions): Promise<void> {
     await Promise.allSettled(
       branches.map(async (branch) => {
         const { resource } = branch
         const end = await traced(this.#options.tracer, 'commit', { resource }, () =>
-          this.#resource(resource).finish(branch, 'commit'),
+          this.#resource(resource).finish(branch, 'commit', options),
         ).catch((error: unknown) => this.#observer.deferred(transaction, resource, error))
         if (end === 'rolled-back' || end === 'unknown')
           this.#observer.damaged(transaction, resource, end)

@@ -20,6 +20,12 @@ export interface BranchKey {
   readonly evidence: string
 }
 
+/** What a coordinator knows about a request of phase two. A resource may ignore it. */
+export interface FinishOptions {
+  /** Set if the commit is durable in the decision log, and the application does not wait for this request. */
+  readonly isBackground?: boolean
+}
+
 /** The transaction context that propagates from one service to the next. */
 interface PropagatedContext {
   /** The key of its fencing tokens. */
@@ -115,7 +121,11 @@ export interface Resource<Session = unknown> {
   /** How long each of these branches has waited, by its name, if the database records that. */
   ages?(prefix: string): Promise<ReadonlyMap<string, Milliseconds>>
   /** Commits or rolls back a prepared branch, and returns its actual outcome. */
-  finish(branch: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd>
+  finish(
+    branch: BranchKey,
+    decision: 'commit' | 'rollback',
+    options?: FinishOptions,
+  ): Promise<BranchEnd>
   /** Returns a branch's outcome. */
   endOf(branch: BranchKey): Promise<BranchEnd>
 }

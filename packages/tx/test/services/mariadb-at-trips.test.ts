@@ -284,6 +284,27 @@ describe.skipIf(!hasServer('mariadb'))('the round trips of AT in MariaDB', () =>
     },
   )
 
+  test('a statement that equals a waiting one joins its queue without an attempt', async () => {
+    const { at, rows, sent, refused, commit } = await shop({ size: 4 })
+    await rows('insert into stock values (2, 100, 2)')
+    const take = 'update stock set n = n - 1 where sku = ?'
+    const buy = async (id, sku) => {
+      const part = await at.begin({ id, timeoutMs: 60_000 })
+      await part.session.query(take, [sku])
+      await part.changes()
+      await part.commit()
+    }
+    const holder = await promised(at, 'update stock set n = 10 where sku = 1')
+    const first = buy('first', 1)
+    await expect.poll(() => refused.size, { timeout: 30_000 }).toBe(1)
+    const second = buy('second', 1)
+    await buy('another row', 2)
+    expect(sent.filter((sql) => sql.includes("'second'"))).toEqual([])
+    await commit(holder)
+    await Promise.all([first, second])
+    expect(await rows('select n from stock order by sku')).toEqual([{ n: 8 }, { n: 99 }])
+  })
+
   test('a statement stops waiting behind others once its branch has ended', async () => {
     const { at, refused, commit } = await shop({ size: 4 })
     const take = 'update stock set n = n - 1 where sku = 1'

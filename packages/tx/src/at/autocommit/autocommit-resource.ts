@@ -10,7 +10,14 @@
  */
 import { type Milliseconds, systemClock } from '@lockstep/process'
 import { warn } from '@lockstep/process/internal'
-import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../core/resource.ts'
+import type {
+  Branch,
+  BranchEnd,
+  BranchKey,
+  BranchOptions,
+  FinishOptions,
+  Resource,
+} from '../../core/resource.ts'
 import { Markers } from '../../local/markers.ts'
 import { createIfPermitted, createIn, type SqlDatabase, type Statement } from '../../local/port.ts'
 import { TxError } from '../../core/tx-error.ts'
@@ -24,6 +31,7 @@ import { withRemedy } from '../undo.ts'
 import { AutocommitStatements } from './autocommit-statements.ts'
 import { Catalog } from './catalog.ts'
 import type { Engine, Execute, Table } from './engine.ts'
+import { GroupCommit } from './group-commit.ts'
 import { inspectRecords } from './inspection.ts'
 import { hasLayouts, storeLayout } from './layouts.ts'
 import { undoRecords } from './literal-undo.ts'
@@ -50,6 +58,8 @@ export class AutocommitResource<Session> implements Resource<Session> {
   readonly #markers: Markers
   readonly #catalog: Catalog
   readonly #queues = new RowQueues()
+  /** SQLite has no round trips to save. */
+  readonly #groupCommit: GroupCommit | undefined
   readonly #sweeps = new SweepTimer()
   readonly #warnings = new Set<string>()
 
@@ -66,6 +76,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
     this.#sessionOf = sessionOf
     this.#options = options
     this.#markers = new Markers(database, 'lockstep_branch')
+    this.#groupCommit = engine.dialect === 'mysql' ? new GroupCommit(this.#markers) : undefined
     this.#catalog = new Catalog(
       engine,
       // Branches that keep their connections may have taken the whole pool.
@@ -135,6 +146,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
   async begin({ id, timeoutMs }: BranchOptions): Promise<Branch<Session>> {
     await this.check()
     await this.#catalog.outline()
+    this.#groupCommit?.onBegin(id)
     const statements = new AutocommitStatements({
       ...this.#options,
       id,
@@ -144,6 +156,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
       markers: this.#markers,
       catalog: this.#catalog,
       queues: this.#queues,
+      groupCommit: this.#groupCommit,
       onNotEnabled: notEnabledHandlers.get(this),
       warnOnce: (text) => this.#warnOnce(text),
     })
@@ -177,8 +190,18 @@ export class AutocommitResource<Session> implements Resource<Session> {
     return this.#markers.ages(prefix)
   }
 
-  finish({ id }: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
-    return decision === 'commit' ? this.#commit(id) : this.#undo(id)
+  async finish(
+    { id }: BranchKey,
+    decision: 'commit' | 'rollback',
+    options?: FinishOptions,
+  ): Promise<BranchEnd> {
+    if (decision !== 'commit') return await this.#undo(id)
+    if (this.#groupCommit === undefined || options?.isBackground !== true)
+      return await this.#commit(id)
+    const wakeWaiters = (): void => this.#queues.ended(id)
+    const end = await this.#groupCommit.commit(id, wakeWaiters)
+    wakeWaiters()
+    return end
   }
 
   endOf({ id }: BranchKey): Promise<BranchEnd> {

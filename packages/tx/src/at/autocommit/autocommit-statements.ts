@@ -22,10 +22,11 @@ import type { Catalog } from './catalog.ts'
 import { NotEnabledError, type Reach, reachOf } from './changed-tables.ts'
 import type { Engine, Execute } from './engine.ts'
 import { areCurrent } from './fingerprints.ts'
+import type { GroupCommit } from './group-commit.ts'
 import { lockingReadIn } from './locking-read.ts'
 import { isPlainRead } from './plain-read.ts'
 import { readAndLock } from './read-locks.ts'
-import type { RowQueues, RowWaiter } from './row-queues.ts'
+import { type RowQueues, type RowWaiter, statementKeyOf } from './row-queues.ts'
 import { correctSkippedRows, maySkipRows } from './skipped-rows.ts'
 import { conflictOf, refuseOversized, rowName, type Summary, summaryOf } from './summary.ts'
 import { typedRefusal } from './triggers.ts'
@@ -37,6 +38,7 @@ interface StatementsOptions<Session> extends BranchOptions, AtOptions {
   readonly markers: Markers
   readonly catalog: Catalog
   readonly queues: RowQueues
+  readonly groupCommit: GroupCommit | undefined
   readonly onNotEnabled: OnNotEnabled | undefined
   readonly warnOnce: (text: string) => void
 }
@@ -49,6 +51,8 @@ interface CommitOptions extends AtOptions {
   readonly skipsRows: boolean
   /** False for `SKIP LOCKED` and `NOWAIT`. */
   readonly waitsInLine: boolean
+  /** What tells equal statements in the row queues. */
+  readonly statement: string | undefined
 }
 
 /** `NOWAIT` still outlasts the global locks of a transaction that has just committed, and removes them now. */
@@ -65,11 +69,14 @@ class OutdatedCatalogError extends TxError {
   }
 }
 
+/** Called with a row that another branch has changed. */
+type OnConflict = (row: string, holder: string | undefined) => void
+
 /** A statement that has to wait before it runs joins the row's queue too. */
 function readerOf(
   id: string,
   { attempts, ...at }: AtOptions & Pick<CommitOptions, 'attempts'>,
-  waiter: RowWaiter | undefined,
+  onConflict: OnConflict,
 ): Reader {
   return {
     id,
@@ -77,7 +84,7 @@ function readerOf(
     attempts,
     globalLockCheck: at.globalLockCheck,
     onBlocked: ({ relation, key, branch }) => {
-      if (key !== null) waiter?.join(rowName(relation, key), branch ?? undefined)
+      if (key !== null) onConflict(rowName(relation, key), branch ?? undefined)
     },
   }
 }
@@ -136,6 +143,7 @@ export class AutocommitStatements<Session> {
         attempts: new Attempts(this.#variables),
         skipsRows: maySkipRows(masked, engine),
         waitsInLine: (read?.onLocked ?? 'wait') === 'wait',
+        statement: statementKeyOf(sql, masked, values),
       }
       const mayBePlain = engine.isBaseTable && read === undefined && this.#kept === undefined
       if (mayBePlain && (await isPlainRead({ sql, values }, dialect, catalog))) {
@@ -208,30 +216,40 @@ export class AutocommitStatements<Session> {
 
   async #commit<Result>(
     reach: Reach,
-    { attempts, checksKeys, skipsRows, waitsInLine, ...options }: CommitOptions,
+    { attempts, checksKeys, skipsRows, waitsInLine, statement, ...options }: CommitOptions,
     work: (session: Session, run: Statement) => Promise<Result>,
   ): Promise<Result> {
-    const { database, engine, queues, id, timeoutMs, clock = systemClock } = this.#options
-    const waiter = queues.waiterOf(id, clock, () => this.#guard.throwIfOver())
-    const line = waitsInLine ? waiter : undefined
-    const reader = readerOf(id, { ...options, attempts }, line)
+    const {
+      database,
+      engine,
+      queues,
+      groupCommit,
+      id,
+      timeoutMs,
+      clock = systemClock,
+    } = this.#options
+    const throwIfOver = (): void => this.#guard.throwIfOver()
+    const waiter = queues.waiterOf({ branch: id, statement, clock, throwIfOver })
+    const onConflict = this.#conflictListener(waitsInLine ? waiter : undefined, options)
+    const reader = readerOf(id, { ...options, attempts }, onConflict)
     const recording = { branch: id, insertId: this.#insertId }
-    // It gives way once at most, and never to those who may be waiting for its own branch.
+    // It never gives way to those who may be waiting for its own branch.
     const [table, other] = reach.tables
-    let mayYield = waitsInLine && other === undefined && !this.#changedTables.has(table?.name ?? '')
-    let [hasYielded, taken] = [false, undefined as string | undefined]
+    const mayYield =
+      waitsInLine && other === undefined && !this.#changedTables.has(table?.name ?? '')
+    const yieldAt = (row: string | undefined): void => {
+      if (mayYield && waiter.yieldAt(row))
+        throw new TxError('row-locked', 'earlier statements are waiting for this row')
+    }
+    let taken: string | undefined
     const recorded = async (session: Session, run: Statement): Promise<Result> => {
-      this.#guard.throwIfOver()
+      throwIfOver()
       const result = await (engine.recording?.(run, recording, () => work(session, run)) ??
         work(session, run))
       const summary = await this.#summarize(run, reach, checksKeys)
       if (summary.count > 0) {
-        await this.#refuseLocked(run, summary, line)
-        if (mayYield && attempts.isRepeatable && waiter.overtakes(summary.firstRow)) {
-          ;[mayYield, hasYielded] = [false, true]
-          waiter.join(summary.firstRow)
-          throw new TxError('row-locked', 'earlier statements are waiting for this row')
-        }
+        await this.#refuseLocked(run, summary, onConflict)
+        if (attempts.isRepeatable) yieldAt(summary.firstRow)
         if (skipsRows) await this.#correctSkippedRows(run)
         await this.#admit(run, reach, summary)
         taken = summary.firstRow
@@ -243,18 +261,21 @@ export class AutocommitStatements<Session> {
       database.transaction(leftMs, recorded, {
         isAt: true,
         reader,
-        assignments: engine.assignmentsOf?.(recording),
+        assignments: engine.assignmentsOf?.(recording, groupCommit?.released ?? []),
         // A kept connection takes a permit, as that of an XA branch does, so that the pool has a spare one.
         ...(this.#kept && { kept: this.#kept, branch: { id, timeoutMs: leftMs } }),
       })
     const attempt: Attempt<Result> = {
       // A deadlock rolls back only this statement, with its undo records and its marker.
-      run: () => retryingConflicts(timeoutMs, transaction),
+      run: () => {
+        yieldAt(waiter.expectedRow)
+        return retryingConflicts(timeoutMs, transaction)
+      },
       isLocked: isRowLocked,
       pause: (ms, until) => waiter.pause(ms, until),
       // A free row is no reason to fail.
       get retriesMin() {
-        return Number(hasYielded)
+        return Number(waiter.hasYielded)
       },
     }
     try {
@@ -264,6 +285,19 @@ export class AutocommitStatements<Session> {
       throw explainOwnLock(typedRefusal(error), id)
     } finally {
       waiter.leave(taken)
+    }
+  }
+
+  /** For a statement that begins to wait now. `waiter` joins the queue of each row that it meets. */
+  #conflictListener(
+    waiter: RowWaiter | undefined,
+    { clock = systemClock, lockWaitMs = defaultLockWaitMs }: AtOptions,
+  ): OnConflict {
+    const began = clock.elapsed()
+    return (row, holder) => {
+      waiter?.join(row, holder)
+      if (holder !== undefined)
+        this.#options.groupCommit?.onConflict(holder, clock.elapsed() - began, lockWaitMs)
     }
   }
 
@@ -284,20 +318,16 @@ export class AutocommitStatements<Session> {
     return summary
   }
 
-  async #refuseLocked(
-    run: Statement,
-    summary: Summary,
-    waiter: RowWaiter | undefined,
-  ): Promise<void> {
+  async #refuseLocked(run: Statement, summary: Summary, onConflict: OnConflict): Promise<void> {
     if (!summary.isLocked) return
-    const conflict = await conflictOf(run, {
+    const conflict = await conflictOf(run, this.#options.engine, {
       branch: this.#options.id,
       after: this.#recorded.position,
     })
     // The holder may have committed just now.
     if (conflict === undefined) return
     const { holder, table, key, row } = conflict
-    waiter?.join(row, holder)
+    onConflict(row, holder)
     throw new TxError('row-locked', `${holder} has changed the row ${key} of ${table}`)
   }
 

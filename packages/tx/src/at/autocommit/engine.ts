@@ -154,7 +154,9 @@ export interface Engine {
   /** A statement of a trigger that fails with the text, if the condition holds. */
   failIf(condition: string, text: string): string
   /** The assignments with which a local transaction begins, so that the triggers record its changes until it ends. */
-  assignmentsOf?(recording: Recording): string
+  assignmentsOf?(recording: Recording, decided: readonly string[]): string
+  /** A condition that the branch in a column is not among those `decided`, whose global locks are released early. */
+  isUndecided?(column: string): string
   /** For a database without variables: runs work while the triggers record its changes for the branch. */
   recording?<Value>(
     run: Statement,

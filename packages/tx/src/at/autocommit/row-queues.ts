@@ -4,6 +4,8 @@
  * An attempt holds the database's lock of the row until it is rolled back, and so delays the very transaction that it
  * waits for. So only the first in a queue makes attempts, and the end of a branch of this process wakes it. The
  * queues decide nothing: the undo records stay the locks, and other processes compete as they come.
+ *
+ * A statement that equals a waiting one most likely needs the same row, so it joins that queue without an attempt.
  */
 import type { Clock, Milliseconds } from '@lockstep/process'
 
@@ -19,18 +21,45 @@ interface Queue {
   holder: string | undefined
 }
 
+interface Waiting {
+  readonly byRow: Map<string, Queue>
+  /** The waiter that has joined a queue last, for each `statement`. */
+  readonly byStatement: Map<string, RowWaiter>
+}
+
+interface WaiterOptions {
+  readonly branch: string
+  /** What `statementKeyOf` gives. */
+  readonly statement: string | undefined
+  readonly clock: Clock
+  /** Ends the wait once the branch has ended. */
+  readonly throwIfOver: () => void
+}
+
+/** The same text and values may name another row on each connection, or each time. */
+const unstable = /@|\b(?:last_insert_\w+|connection_id|rand\w*|uuid\w*|nextval|next\s+value)\b/i
+const keyLengthMax = 4_096
+
+/** A string that is equal for equal statements. `undefined` if that would not tell which row they need. */
+export function statementKeyOf(sql: string, masked: string, values: unknown): string | undefined {
+  const all = [values ?? []].flat()
+  if (unstable.test(masked) || all.some((one) => Object(one) === one)) return undefined
+  const key = [sql, ...all].map(String).join('\0')
+  return key.length <= keyLengthMax ? key : undefined
+}
+
 /** The queues of one resource. A row is named by its table and key. */
 export class RowQueues {
-  readonly #queues = new Map<string, Queue>()
+  readonly #waiting: Waiting = { byRow: new Map(), byStatement: new Map() }
 
-  /** The waiter for one statement of a branch. `throwIfOver` ends its wait once that branch has ended. */
-  waiterOf(branch: string, clock: Clock, throwIfOver: () => void): RowWaiter {
-    return new RowWaiter(this.#queues, branch, clock, throwIfOver)
+  /** The waiter for one statement of a branch. */
+  waiterOf(options: WaiterOptions): RowWaiter {
+    return new RowWaiter(this.#waiting, options)
   }
 
-  /** Call this once the locks of a branch are gone. */
+  /** Call this once the locks of a branch are gone, or released early. */
   ended(branch: string): void {
-    for (const queue of this.#queues.values()) {
+    for (const queue of this.#waiting.byRow.values()) {
       if (queue.holder !== branch) continue
       queue.holder = undefined
       queue.waiters[0]?.wake()
@@ -41,27 +70,50 @@ export class RowQueues {
 /** One statement, which is in at most one queue. */
 export class RowWaiter {
   readonly #queues: Map<string, Queue>
+  readonly #byStatement: Map<string, RowWaiter>
   readonly #branch: string
+  readonly #statement: string | undefined
   readonly #clock: Clock
   readonly #throwIfOver: () => void
   #queue: Queue | undefined
+  #hasYielded = false
   /** Whether the last attempt has ended at the row of its queue. */
   #isStuckThere = false
   /** When its current attempt began. `undefined` during a pause. */
   #attemptedAt: Milliseconds | undefined
   #wake: (() => void) | undefined
 
-  constructor(queues: Map<string, Queue>, branch: string, clock: Clock, throwIfOver: () => void) {
-    this.#queues = queues
+  constructor(
+    { byRow, byStatement }: Waiting,
+    { branch, statement, clock, throwIfOver }: WaiterOptions,
+  ) {
+    this.#queues = byRow
+    this.#byStatement = byStatement
     this.#branch = branch
+    this.#statement = statement
     this.#clock = clock
     this.#throwIfOver = throwIfOver
     this.#attemptedAt = clock.elapsed()
   }
 
-  /** Whether this statement would take a free row away from others that wait for it. */
-  overtakes(row: string): boolean {
-    return this.#queues.has(row) && this.#queue?.row !== row
+  get hasYielded(): boolean {
+    return this.#hasYielded
+  }
+
+  /** The row for which an equal statement waits, unless this one is in a queue itself. */
+  get expectedRow(): string | undefined {
+    if (this.#statement === undefined || this.#queue !== undefined) return undefined
+    const equal = this.#byStatement.get(this.#statement)
+    return equal === undefined ? undefined : equal.#queue?.row
+  }
+
+  /** Joins the queue of a row that it would take away from others, once at most. Returns whether it has. */
+  yieldAt(row: string | undefined): boolean {
+    if (this.#hasYielded || row === undefined) return false
+    if (!this.#queues.has(row) || this.#queue?.row === row) return false
+    this.#hasYielded = true
+    this.join(row)
+    return true
   }
 
   /** Joins the queue of a row, or keeps its place there. `holder` has the lock, if that is known. */
@@ -72,6 +124,7 @@ export class RowWaiter {
       this.#queue = this.#queues.get(row) ?? { row, waiters: [], holder: undefined }
       this.#queues.set(row, this.#queue)
       this.#queue.waiters.push(this)
+      if (this.#statement !== undefined) this.#byStatement.set(this.#statement, this)
     }
     // A branch that has ended since the conflict would never wake anybody.
     if (holder !== undefined && holder !== this.#queue.holder) this.#queue.holder = undefined
@@ -86,6 +139,13 @@ export class RowWaiter {
     if (queue.waiters.length === 0) this.#queues.delete(queue.row)
     if (taken === queue.row) queue.holder = this.#branch
     else queue.waiters[0]?.wake()
+    // If it has not taken the row, equal statements may no longer need it either.
+    const statement = this.#statement
+    if (
+      statement !== undefined &&
+      (taken !== queue.row || this.#byStatement.get(statement) === this)
+    )
+      this.#byStatement.delete(statement)
   }
 
   wake(): void {

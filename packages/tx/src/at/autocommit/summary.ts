@@ -43,9 +43,10 @@ interface Conflict {
 }
 
 /** The database keeps our rows locked. So every other undo record of these rows is committed, and visible. */
-const conflicts = `from lockstep_change own
+const conflictsIn = (engine: Engine): string => `from lockstep_change own
 join lockstep_change other on other.relation = own.relation and other.row_key = own.row_key
-where own.branch = ? and own.position > ? and other.branch <> own.branch limit 1`
+where own.branch = ? and own.position > ? and other.branch <> own.branch
+  and ${engine.isUndecided?.('other.branch') ?? '1 = 1'} limit 1`
 
 /** It names no table of the application, so a connection prepares it only once. */
 const queryOf = ({ engine, markers }: Schema): string => `
@@ -55,7 +56,7 @@ select count(*) as count, max(position) as position, ${engine.imageBytesMax} as 
     or length(image_after) not between 1 and ${engine.imageBytesMax}) as misfits,
   ${engine.insertId} as insert_id, sum(image_after is null) as deleted,
   min(relation) as first_table, min(row_key) as first_key,
-  ${markers.lockingExpression} as marker, (select 1 ${conflicts}) as is_locked
+  ${markers.lockingExpression} as marker, (select 1 ${conflictsIn(engine)}) as is_locked
 from lockstep_change where branch = ? and position > ? limit 1`
 
 /** The name of a row's queue. */
@@ -84,9 +85,10 @@ export async function summaryOf(
 /** `undefined` if no other branch has changed one of the latest statement's rows. */
 export async function conflictOf(
   run: Statement,
+  engine: Engine,
   { branch, after }: Latest,
 ): Promise<Conflict | undefined> {
-  const sql = `select other.branch, other.relation, other.row_key ${conflicts}`
+  const sql = `select other.branch, other.relation, other.row_key ${conflictsIn(engine)}`
   const [conflict] = await run(sql, [branch, after])
   const [holder, table = '', key = ''] = Object.values(conflict ?? {}).map(String)
   return holder === undefined ? undefined : { holder, table, key, row: rowName(table, key) }

@@ -1,5 +1,6 @@
 import type { SqlDriver } from '@lockstep/drivers'
 import { hexLiteral } from '@lockstep/drivers/internal'
+import { assignDecided, isUndecided } from '../../local/mysql/decided-branches.ts'
 import { writeRecordingBody } from '../../local/mysql/global-locks.ts'
 import { encodeImage } from '../../local/mysql/mysql-images.ts'
 import { leaveTraces, sweepUndone, undoneSchema } from '../../local/mysql/rollback-traces.ts'
@@ -87,8 +88,9 @@ const statements: Omit<Engine, 'check' | 'outline' | 'tables' | 'columns' | 'for
     writeRecordingBody(`convert(${text(table)} using utf8mb4)`, keys, cascades),
   failIf: (condition, reason) =>
     `if ${condition} then signal sqlstate '45000' set message_text = ${text(reason)}; end if`,
-  assignmentsOf: ({ branch: id, insertId }) =>
-    `${branch} = ${text(id)}, @lockstep_insert_id = last_insert_id(${insertId})`,
+  assignmentsOf: ({ branch: id, insertId }, decided) =>
+    `${branch} = ${text(id)}, @lockstep_insert_id = last_insert_id(${insertId}), ${assignDecided(decided)}`,
+  isUndecided,
   withFixedSettings: (run, work) => withSettings(run, fixedSettings, work),
   withoutForeignKeys: (run, sql) => withSettings(run, { foreign_key_checks: '0' }, () => run(sql)),
   leaveTraces,

@@ -21,6 +21,7 @@ import {
   type SentStatement,
   type UndoLog,
 } from '../undecided/undo-log.ts'
+import { isUndecided } from './decided-branches.ts'
 import { changeQuery, isTraceSince, ownTable, unlimited } from './mysql-change-query.ts'
 import { encodeImage } from './mysql-images.ts'
 import { type MysqlShape, readRoutines, readShape } from './mysql-shapes.ts'
@@ -129,7 +130,8 @@ export class MysqlUndoLog implements UndoLog<MysqlShape> {
     const [{ shape }, key] = [table, this.rowKey(table)]
     if (!this.isOutside)
       return `(select 1 from ${ownTable(shape, 'change')}
-        where relation = ${hexLiteral(shape.name)} and row_key = ${key} and branch <> @lockstep_branch limit 1) is null`
+        where relation = ${hexLiteral(shape.name)} and row_key = ${key} and branch <> @lockstep_branch
+          and ${isUndecided('branch')} limit 1) is null`
     const rows =
       met.length > metLocksMax
         ? await this.#rows(`select distinct row_key ${this.#locksOf(shape)}`)
@@ -139,7 +141,8 @@ export class MysqlUndoLog implements UndoLog<MysqlShape> {
   }
 
   get #isOther(): string {
-    return isOtherBranch(this.#reader, hexLiteral)
+    const isOther = isOtherBranch(this.#reader, hexLiteral)
+    return this.isOutside ? isOther : `${isOther} and ${isUndecided('branch')}`
   }
 
   #locksOf(shape: MysqlShape): string {
