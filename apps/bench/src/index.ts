@@ -23,7 +23,7 @@ export const benches: Readonly<Record<string, Bench>> = {
   porcupine: async () => (await import('./checkers/porcupine.ts')).benchPorcupine(5),
   seata: async () => {
     const { benchSeata } = await import('./peers/seata.ts')
-    return benchSeata({ rounds: 5, sliceMs: 3_000, warmUpsMax: 30 })
+    return benchSeata({ rounds: 5, sliceMs: 3_000, warmUpsMax: 60 })
   },
   etcd: async () => {
     const { benchEtcd } = await import('./peers/etcd.ts')

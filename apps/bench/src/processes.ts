@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 
 /** Linux counts processor time in ticks of a hundredth of a second. */
@@ -41,6 +41,21 @@ function cpuTimeOfTree(pid: number): number {
   }
 }
 
+/** The processor time of a JVM's JIT compilers, in microseconds. */
+export function cpuTimeOfCompilers(pid: number): number {
+  let sum = 0
+  for (const thread of readdirSync(`/proc/${pid}/task`)) {
+    const task = `${pid}/task/${thread}`
+    try {
+      if (/^C[12] Compiler/.test(readFileSync(`/proc/${task}/comm`, 'utf8')))
+        sum += cpuTimeOfProcess(task)
+    } catch {
+      // The thread exited while it was being read.
+    }
+  }
+  return sum
+}
+
 /** How many processors other processes used between two readings. */
 export function foreignCores(before: CpuTimes, after: CpuTimes): number {
   const foreign = after.all - before.all - (after.own - before.own)
@@ -56,7 +71,7 @@ export function residentMegabytes(pid: number, field: 'VmRSS' | 'VmHWM' = 'VmRSS
 }
 
 /** A process's user and kernel time (proc(5), `stat` fields 14 and 15), and that of its exited children (16 and 17). */
-function cpuTimeOfProcess(pid: number, withExitedChildren = false): number {
+function cpuTimeOfProcess(pid: number | string, withExitedChildren = false): number {
   const line = readFileSync(`/proc/${pid}/stat`, 'utf8')
   // The second field, the name, may hold spaces; it ends with the last bracket.
   const behindName = line.slice(line.lastIndexOf(')') + 2).split(' ')

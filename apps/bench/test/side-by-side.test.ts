@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { countsIn, hasLevelledOff, sideBySide } from '../src/peers/side-by-side.ts'
+import { countsIn, hasLevelledOff, sideBySide, warmUp } from '../src/peers/side-by-side.ts'
 
 test('a warm-up goes on while the rate rises, and ends once it is level', async () => {
   await fc.assert(
@@ -18,6 +18,24 @@ test('a warm-up goes on while the rate rises, and ends once it is level', async 
       },
     ),
   )
+})
+
+test('a warm-up does not end while the system compiles, whatever its rate', async () => {
+  const slicesOf = async (compilingSlices) => {
+    let slices = 0
+    const system = {
+      pids: [],
+      load: () => Promise.resolve({ count: (slices++, 0), failed: 0 }),
+      compilerCpuUs: () => 1e9 * Math.min(slices, compilingSlices),
+    }
+    const isWarm = await warmUp(system, {}, { rounds: 1, sliceMs: 1, warmUpsMax: 20 })
+    return [isWarm, slices]
+  }
+  expect([await slicesOf(0), await slicesOf(10), await slicesOf(99)]).toEqual([
+    [true, 6],
+    [true, 13],
+    [false, 20],
+  ])
 })
 
 test('the systems take turns to go first, and each keeps its own failures', async () => {

@@ -15,6 +15,7 @@ import { connect, productOf } from '../fidelity/mysql/bank.ts'
 import { until } from '../fidelity/real/deployment.ts'
 import { build, Jvm } from '../fidelity/seata/jvm.ts'
 import { requireOnlyLoopback } from '../fidelity/seata/namespace.ts'
+import { cpuTimeOfCompilers } from '../processes.ts'
 import { auditShop, createShop, hasNone, shopRows } from './shop-tables.ts'
 import {
   type Counts,
@@ -31,6 +32,8 @@ interface Purchases {
   readonly name: string
   /** Buyers choose among so many. */
   readonly articles: number
+  /** Whether InnoDB's log threads may spin, as they do by default once MySQL takes 80 % of a core. */
+  readonly maySpin: boolean
 }
 
 /** What the systems of one mode share. */
@@ -57,7 +60,14 @@ const mysqlSettings = {
   'max-connections': '400',
 }
 /** With the optimizing compiler, which begins early so that the warm-up ends within minutes. */
-const flags = ['-XX:+UseSerialGC', '-Xms768m', '-Xmx768m', '-XX:CompileThresholdScaling=0.25']
+const flags = [
+  '-XX:+UseSerialGC',
+  '-Xms768m',
+  '-Xmx768m',
+  '-XX:CompileThresholdScaling=0.25',
+  // A compiler thread that exits would take its CPU time with it.
+  '-XX:-UseDynamicNumberOfCompilerThreads',
+]
 
 /** Rejects outside a network namespace that has only loopback. */
 export async function benchSeata(options: SliceOptions): Promise<readonly object[]> {
@@ -87,10 +97,22 @@ async function measure(mode: Mode, options: SliceOptions): Promise<readonly obje
   const admin = await connect({ cleanup }, mysql.port)
   const setting = { cleanup, mode, admin, mysql, directory: directory.path }
   const shops = [await startLockstep(setting), await startSeata(setting)] as const
-  const spread = { name: `${mode.toUpperCase()}, ${shopRows} articles`, articles: shopRows }
-  const hot = { name: `${mode.toUpperCase()}, one article`, articles: 1 }
-  const isWarm = [await warmUp(shops[0], spread, options), await warmUp(shops[1], spread, options)]
-  const rows = await sideBySide(shops, [spread, hot], options)
+  const spread = {
+    name: `${mode.toUpperCase()}, ${shopRows} articles`,
+    articles: shopRows,
+    maySpin: true,
+  }
+  const hot = { name: `${mode.toUpperCase()}, one article`, articles: 1, maySpin: true }
+  const unspun = [spread, hot].map((work) => ({
+    ...work,
+    name: `${work.name}, no spinning`,
+    maySpin: false,
+  }))
+  const isWarm: boolean[] = []
+  for (const work of [spread, hot])
+    for (const shop of shops) isWarm.push(await warmUp(shop, work, options))
+  const works = [spread, hot, ...(usesMysql && mode === 'at' ? unspun : [])]
+  const rows = await sideBySide(shops, works, options)
   for (const shop of shops) await shop.audit()
   const on = await productOf(admin)
   return rows.map((row) => ({ ...row, isWarm: isWarm.every(Boolean), on }))
@@ -100,13 +122,15 @@ async function measure(mode: Mode, options: SliceOptions): Promise<readonly obje
 function audited(
   { mode, admin }: Setting,
   { name, undone }: { readonly name: string; readonly undone: string },
-  { pids, load }: Pick<Shop, 'pids'> & { readonly load: Shop['load'] },
+  system: Omit<Shop, 'settle' | 'audit'>,
 ): Shop {
   let committed = 0
   return {
-    pids,
+    ...system,
     async load(work, ms) {
-      const counts = await load(work, ms)
+      const threshold = work.maySpin ? 'default' : '100000'
+      if (usesMysql) await admin.query(`set global innodb_log_spin_cpu_abs_lwm = ${threshold}`)
+      const counts = await system.load(work, ms)
       committed += counts.count
       return counts
     },
@@ -154,6 +178,7 @@ async function startSeata(setting: Setting): Promise<Shop> {
     { name: 'seata', undone: 'undo_log where log_status = 0' },
     {
       pids: [mysql.pid, tc.pid, shop.pid],
+      compilerCpuUs: () => cpuTimeOfCompilers(tc.pid) + cpuTimeOfCompilers(shop.pid),
       load: async ({ articles }, ms) =>
         countsIn(await shop.process?.ask('load', buyers, ms, articles, shopRows)),
     },

@@ -16,6 +16,8 @@ export interface LoadedSystem<Work> {
   load(work: Work, ms: number): Promise<Counts>
   /** Waits for what the system does after its calls. That counts as CPU time, but not for the rate. */
   settle?(): Promise<void>
+  /** The CPU time that its JIT compilers have taken so far, in microseconds. */
+  compilerCpuUs?(): number
 }
 
 export interface SliceOptions {
@@ -41,21 +43,27 @@ export interface PeerRow {
 interface Slice extends Counts {
   readonly perSecond: number
   readonly cpuMs: number
+  /** The JIT compilers' share of the CPU time. */
+  readonly compiling: number
 }
 
 /** A warm-up has levelled off when the median of so many slices is at most a twentieth above that of those before. */
 const level = { slices: 3, gain: 1.05 } as const
 
-/** Loads a system until its rate no longer rises. Resolves with whether that has happened. */
+/** While a JVM works off its queue of compilations, its rate can stay level far below the final one. */
+const compilingMax = 0.05
+
+/** Loads a system until its rate no longer rises, and it hardly compiles. Resolves with whether that has happened. */
 export async function warmUp<Work>(
   system: LoadedSystem<Work>,
   work: Work,
   { sliceMs, warmUpsMax }: SliceOptions,
 ): Promise<boolean> {
-  const rates: number[] = []
-  while (rates.length < warmUpsMax) {
-    rates.push((await slice(system, work, sliceMs)).perSecond)
-    if (hasLevelledOff(rates)) return true
+  const slices: Slice[] = []
+  while (slices.length < warmUpsMax) {
+    slices.push(await slice(system, work, sliceMs))
+    const isCompiling = slices.slice(-level.slices).some((one) => one.compiling > compilingMax)
+    if (!isCompiling && hasLevelledOff(slices.map((one) => one.perSecond))) return true
   }
   return false
 }
@@ -91,13 +99,16 @@ export function countsIn(answer: string | undefined): Counts {
 
 async function slice<Work>(system: LoadedSystem<Work>, work: Work, ms: number): Promise<Slice> {
   const [began, cpuUs] = [performance.now(), cpuTimeOfTrees(system.pids)]
+  const compilerUs = system.compilerCpuUs?.() ?? 0
   const counts = await system.load(work, ms)
   const perSecond = (1000 * counts.count) / (performance.now() - began)
   await system.settle?.()
+  const spentUs = cpuTimeOfTrees(system.pids) - cpuUs
   return {
     ...counts,
     perSecond,
-    cpuMs: (cpuTimeOfTrees(system.pids) - cpuUs) / 1000 / counts.count,
+    cpuMs: spentUs / 1000 / counts.count,
+    compiling: ((system.compilerCpuUs?.() ?? 0) - compilerUs) / spentUs,
   }
 }
 

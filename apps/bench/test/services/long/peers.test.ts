@@ -32,7 +32,7 @@ test.skipIf(!hasServer('mariadb') || !hasMaven())(
     const node = [process.execPath, '--conditions=@lockstep/source', '--input-type=module']
     const { stdout } = await promisify(execFile)(program, [...words, ...node, '--eval', script])
     const modes = JSON.parse(stdout).flatMap((row) => ('ratio' in row ? row.name.slice(0, 2) : []))
-    expect(modes).toEqual(usesMysql ? ['AT', 'AT', 'XA', 'XA'] : ['AT', 'AT'])
+    expect(modes).toEqual(usesMysql ? ['AT', 'AT', 'AT', 'AT', 'XA', 'XA'] : ['AT', 'AT'])
   },
   900_000,
 )
