@@ -5,12 +5,7 @@ import {
   type SqlRunner,
   type TextRow,
 } from '@lockstep/drivers'
-import {
-  hexLiteral,
-  isPermissionDenied,
-  notePrepared,
-  withReserve,
-} from '@lockstep/drivers/internal'
+import { hexLiteral, isPermissionDenied, withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { queryTimeoutMs, withQueryTimeout } from '../query-timeout.ts'
 import { bindPositionally } from '../undecided/parameters.ts'
@@ -26,6 +21,7 @@ import {
   type SentStatement,
   type UndoLog,
 } from '../undecided/undo-log.ts'
+import { isUndecided } from './decided-branches.ts'
 import { changeQuery, isTraceSince, ownTable, unlimited } from './mysql-change-query.ts'
 import { encodeImage } from './mysql-images.ts'
 import { type MysqlShape, readRoutines, readShape } from './mysql-shapes.ts'
@@ -42,7 +38,7 @@ const truncatedValue = '1292'
 type Client = Record<
   'query' | 'execute',
   (options: object, values: unknown) => Promise<readonly [readonly TextRow[]]>
->
+> & { unprepare?(options: object): void }
 
 /** Another mode reads on a second connection: its own snapshot may be too old, and must not be fixed by us. */
 export class MysqlUndoLog implements UndoLog<MysqlShape> {
@@ -134,7 +130,8 @@ export class MysqlUndoLog implements UndoLog<MysqlShape> {
     const [{ shape }, key] = [table, this.rowKey(table)]
     if (!this.isOutside)
       return `(select 1 from ${ownTable(shape, 'change')}
-        where relation = ${hexLiteral(shape.name)} and row_key = ${key} and branch <> @lockstep_branch limit 1) is null`
+        where relation = ${hexLiteral(shape.name)} and row_key = ${key} and branch <> @lockstep_branch
+          and ${isUndecided('branch')} limit 1) is null`
     const rows =
       met.length > metLocksMax
         ? await this.#rows(`select distinct row_key ${this.#locksOf(shape)}`)
@@ -144,7 +141,8 @@ export class MysqlUndoLog implements UndoLog<MysqlShape> {
   }
 
   get #isOther(): string {
-    return isOtherBranch(this.#reader, hexLiteral)
+    const isOther = isOtherBranch(this.#reader, hexLiteral)
+    return this.isOutside ? isOther : `${isOther} and ${isUndecided('branch')}`
   }
 
   #locksOf(shape: MysqlShape): string {
@@ -165,8 +163,10 @@ export class MysqlUndoLog implements UndoLog<MysqlShape> {
     const options = { sql: `${sql} ${unlimited}`, rowsAsArray: false, nestTables: false }
     const timeoutMs = reads.length > 0 || limit !== undefined ? testMs : queryTimeoutMs
     try {
-      if (isPrepared) notePrepared(client, options)
-      const request = client[isPrepared ? 'execute' : 'query'](options, values)
+      // The text names the branch and the time, so a prepared statement would only fill the server's memory.
+      const request = isPrepared
+        ? client.execute(options, values).finally(() => client.unprepare?.(options))
+        : client.query(options, values)
       const [rows] = await (second === undefined ? request : withQueryTimeout(request, timeoutMs))
       const isWrong =
         [...columns].some(({ isEnum }) => isEnum) && (await hasWarning(connection, truncatedValue))
