@@ -64,7 +64,9 @@ export class Jobs {
       const isCleanup = statement.shape.startsWith('delete ')
       const later = isCleanup ? 0 : ((await this.#backlogOf(known, horizonMs)) ?? 0) - now
       if (log.steps.length === 0) known.initialBacklog = { now, later }
-      const { initialBacklog: initial = { now: 0, later: 0 } } = known
+      // A timer that has shown up late is measured by the last pass of serial runs.
+      const { initialBacklog: initial } = known
+      if (initial === undefined) continue
       const isUnseen = isJob
         ? this.#busy.includes(known) && this.#latestOf(known).length === 0
         : now > initial.now && !known.hasFoundWork && !isScript(statement)
