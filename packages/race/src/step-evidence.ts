@@ -15,7 +15,7 @@ export interface RaceSource {
 }
 
 /** The statement by which a timer found its work. */
-export interface Poll {
+interface Poll {
   readonly statement: Statement
   readonly reply: Reply
   /** The number of steps before it. */

@@ -47,8 +47,8 @@ export class Jobs {
   }
 
   /**
-   * Called when all is over. Doubts each poll that would find work of this run, now or later, which it has not been
-   * seen to do. Returns true if one has found its work meanwhile, so that the run goes on.
+   * Called when all is over. Doubts each poll whose work this run has added or taken away, without the job's having
+   * run beside it. Returns true if one has found its work meanwhile, so that the run goes on.
    */
   async noteLeftWork(): Promise<boolean> {
     const { context, wakeup, log } = this.#run
@@ -69,10 +69,10 @@ export class Jobs {
       if (initial === undefined) continue
       const isUnseen = isJob
         ? this.#busy.includes(known) && this.#latestOf(known).length === 0
-        : now > initial.now && !known.hasFoundWork && !isScript(statement)
+        : now !== initial.now && !known.hasFoundWork && !isScript(statement)
       if (isUnseen && !isJob && !profile.unfinished.has(statement.shape))
         if (await wakeup.until(() => known.hasFoundWork, settings.settleMs)) return true
-      if (isUnseen || later > initial.later) profile.unfinished.add(statement.shape)
+      if (isUnseen || later !== initial.later) profile.unfinished.add(statement.shape)
     }
     return false
   }

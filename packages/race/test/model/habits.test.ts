@@ -349,6 +349,17 @@ describe('a job', () => {
       { job: { delayMs: halfHourMs } },
       undecided('pending-work'),
     ],
+    [
+      'a delayed row of setup that a request takes away',
+      'outbox racy',
+      {
+        job: { delayMs: halfHourMs },
+        setup: one('send'),
+        requests: two('withdraws'),
+        invariant: exactly(2),
+      },
+      undecided('pending-work'),
+    ],
     ['a relay that runs seldom', 'outbox racy', { job: seldom }, undecided('pending-work')],
     [
       'a list that is polled seldom',

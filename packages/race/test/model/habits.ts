@@ -45,14 +45,14 @@ function* after(ms, work) {
 
 /** Renews the lock while the work runs. */
 function* renewing(periodMs, work) {
-  let isOver = false
+  const lock = { isHeld: true }
   function* renew() {
-    for (yield* sleep(periodMs); !isOver; yield* sleep(periodMs))
+    for (yield* sleep(periodMs); lock.isHeld; yield* sleep(periodMs))
       yield* spawn(redis('PEXPIRE', 'lock', 50_000))
   }
   yield* spawn(renew())
   const result = yield* work
-  isOver = true
+  lock.isHeld = false
   return result
 }
 
@@ -268,6 +268,10 @@ const sendersOf = (send) => ({
   },
   *atomically(buyer) {
     yield* transaction(send(buyer))
+  },
+  *withdraws(buyer) {
+    yield* sql(`delete from outbox where buyer = '${buyer}'`)
+    yield* insert(buyer)
   },
   *waits(buyer) {
     yield* send(buyer)

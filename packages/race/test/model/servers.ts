@@ -106,7 +106,7 @@ export class Servers {
   async contents(skip) {
     await this.#roundTrip()
     const tables = [...this.database.columns].filter(([table]) => !skip(table))
-    const textsOf = (row) => Object.fromEntries(Object.entries(row).map(([a, b]) => [a, `${b}`]))
+    const textsOf = (row) => Object.fromEntries(Object.entries(row).map(([a, b]) => [a, String(b)]))
     const keys = [...this.keys.entries].filter(([key]) => !skip(key))
     return {
       tables: new Map(tables.map(([name]) => [name, this.database.rowsOf(name).map(textsOf)])),

@@ -105,8 +105,8 @@ function saleOf(design, surroundings) {
 /** An order is cancelled after half an hour, which puts its item back. Beside it comes its payment, or another order. */
 function timeoutOf({ delay, write, second }, { job }) {
   function* cancel(id) {
-    const [order] = yield* sql(`select state from orders where id = ${id}`)
-    if (order?.state !== 'new') return
+    const [row] = yield* sql(`select state from orders where id = ${id}`)
+    if (row?.state !== 'new') return
     const condition = write === 'conditional' ? " and state = 'new'" : ''
     if (yield* sql(`update orders set state = 'cancelled' where id = ${id}${condition}`))
       yield* sql('update item set stock = stock + 1')
