@@ -29,7 +29,7 @@ export const defaultStepsMax = 10_000_000
 /** The steps in one partition's time slice. */
 export const sliceSteps = 20_000
 
-/** Lets the partitions of a history take turns, apart from those that a sweep has ordered. */
+/** Lets the partitions of a history take turns, apart from those that a sweep has ordered. `LinearizabilitySearch` describes its methods. */
 export class HistorySearch<Op, Value, State> {
   readonly #model: Model<Op, Value, State>
   readonly #limits: Required<SearchLimits>
@@ -65,10 +65,6 @@ export class HistorySearch<Op, Value, State> {
     this.#hasNoSuccess = history.length > 0 && !history.some(({ type }) => type === 'ok')
   }
 
-  /**
-   * Takes up to `steps` steps. If there is a violation, the steps for its evidence are extra, and so are
-   * those of an order that a shortcut finds.
-   */
   run(steps: number): 'running' | Answer {
     for (let left = steps; this.#queue.length > 0 && left > 0;) left -= this.#runSlice(left)
     if (this.#queue.length > 0) return 'running'
@@ -76,13 +72,11 @@ export class HistorySearch<Op, Value, State> {
     return this.#partitions.every(({ result }) => result?.answer === 'legal') ? 'legal' : 'unknown'
   }
 
-  /** Gives up on all undecided partitions. `reason` must be a clause that can follow the word 'and'. */
   stop(reason: string | WordedFact): void {
     for (const partition of this.#queue) conclude(partition, 'unknown', reason)
     this.#queue.length = 0
   }
 
-  /** Returns the result so far. An undecided partition is `unknown`. */
   result(): LinearizabilityResult<Op, Value> {
     const running = worded('check.running', 'the search has not ended')
     const partitions = this.#partitions.map(
@@ -158,14 +152,34 @@ export class HistorySearch<Op, Value, State> {
  *
  * The search can run in small pieces, for example in a worker that also handles messages.
  */
-export class LinearizabilitySearch<Op, Value, State> extends HistorySearch<Op, Value, State> {
+export class LinearizabilitySearch<Op, Value, State> {
+  readonly #search: HistorySearch<Op, Value, State>
+
   /** @throws `MalformedHistory` if no clients can have recorded this history. */
   constructor(
     model: Model<Op, Value, State>,
     history: History<Op, Value>,
     limits: SearchLimits = {},
   ) {
-    super(model, history, limits, [], defaultThresholds)
+    this.#search = new HistorySearch(model, history, limits, [], defaultThresholds)
+  }
+
+  /**
+   * Takes up to `steps` steps. If there is a violation, the steps for its evidence are extra, and so are
+   * those of an order that a shortcut finds.
+   */
+  run(steps: number): 'running' | Answer {
+    return this.#search.run(steps)
+  }
+
+  /** Gives up on all undecided partitions. `reason` must be a clause that can follow the word 'and'. */
+  stop(reason: string | WordedFact): void {
+    this.#search.stop(reason)
+  }
+
+  /** Returns the result so far. An undecided partition is `unknown`. */
+  result(): LinearizabilityResult<Op, Value> {
+    return this.#search.result()
   }
 }
 
