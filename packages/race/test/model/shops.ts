@@ -206,6 +206,13 @@ export function shopOf(design, surroundings = {}) {
   }
 }
 
+/** Whether a search must be undecided, because it cannot run some of the code: a job that comes too late, or two messages in one consumer. */
+export function isOutOfReach({ carrier, delay, expires }, { job }) {
+  if (delay !== undefined) return delay !== 'message' || !expires
+  if (carrier === 'thread-pool' || carrier === 'batch-listener') return true
+  return /polled|outbox|job/.test(carrier) && job.periodMs > 2_000
+}
+
 const weighted = (weights) =>
   fc.oneof(...weights.map(([value, weight]) => ({ arbitrary: fc.constant(value), weight })))
 const sometimes = (arbitrary, freq = 2) => fc.option(arbitrary, { nil: undefined, freq })

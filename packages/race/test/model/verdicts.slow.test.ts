@@ -1,18 +1,19 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { designs, machines, surroundings } from './shops.ts'
+import { designs, isOutOfReach, machines, surroundings } from './shops.ts'
 import { expectSoundVerdict, expectStallIsHarmless, stalled } from './verdicts.ts'
 
 const isLong = Boolean(process.env.LOCKSTEP_LONG)
 const timeoutMs = 3_600_000
 
-test('verdicts are sound, and nine of ten correct services are cleared', {
+test('verdicts are sound, and nine of ten correct services within reach are cleared', {
   timeout: timeoutMs,
 }, async () => {
   const ofCorrect = []
   const property = fc.asyncProperty(designs, surroundings, machines, async (...shop) => {
     const { truth, verdict } = await expectSoundVerdict(...shop)
-    if (truth === 'correct') ofCorrect.push(verdict)
+    if (isOutOfReach(...shop)) expect(verdict).not.toBe('nothing-found')
+    else if (truth === 'correct') ofCorrect.push(verdict)
   })
   await fc.assert(property, isLong ? { numRuns: 3_000 } : { numRuns: 120, seed: 2 })
   const cleared = ofCorrect.filter((verdict) => verdict === 'nothing-found')
