@@ -12,8 +12,12 @@ test('verdicts are sound, and nine of ten correct services within reach are clea
   const ofCorrect = []
   const property = fc.asyncProperty(designs, surroundings, machines, async (...shop) => {
     const { truth, verdict } = await expectSoundVerdict(...shop)
-    if (isOutOfReach(...shop)) expect(verdict).not.toBe('nothing-found')
-    else if (truth === 'correct') ofCorrect.push(verdict)
+    const mustBeUndecided = isOutOfReach(...shop)
+    expect({ mustBeUndecided, verdict }).not.toEqual({
+      mustBeUndecided: true,
+      verdict: 'nothing-found',
+    })
+    if (truth === 'correct' && !mustBeUndecided) ofCorrect.push(verdict)
   })
   await fc.assert(property, isLong ? { numRuns: 3_000 } : { numRuns: 120, seed: 2 })
   const cleared = ofCorrect.filter((verdict) => verdict === 'nothing-found')
