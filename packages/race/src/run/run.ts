@@ -1,3 +1,4 @@
+// Over 450 lines: every rule on what happens next in a run, in the order in which `#takeSteps` asks them.
 import type { Clock } from '@lockstep/process'
 import type { RaceFault, RaceResponse } from '../file/settings.ts'
 import type { RaceBreakpoint } from '../options.ts'

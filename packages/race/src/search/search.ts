@@ -8,7 +8,6 @@ import { isMessageExpiry, type Outcome } from '../oracle/outcome.ts'
 import type { RaceCoverage, RaceDoubt, RaceFinding, RaceResult } from '../result.ts'
 import { type Harness, TimeLimitError } from '../run/harness.ts'
 import { pauseMsOf } from '../run/injector.ts'
-import type { Profile } from '../run/profile.ts'
 import type { RunOptions } from '../run/run.ts'
 import { lineOf } from '../file/request-line.ts'
 import { Frontier } from './frontier.ts'
@@ -17,12 +16,11 @@ import { Notes, shownMax } from './notes.ts'
 import { PrefetchCheck } from './prefetch.ts'
 import { Pruning } from './pruning.ts'
 import type { RacePlan } from '../schedule/plan.ts'
-import { runTrial, type Trial, type TrialOptions, unexplainedErrorsOf } from './trial.ts'
+import { isCrashSpared, type Trial } from './trial.ts'
+import { Trials } from './trials.ts'
 import { unreachedOf } from './unreached.ts'
 import { verdictOf } from './verdict.ts'
 
-/** How often a plan is run, until a run follows it without having to learn something. */
-const attemptsMax = 4
 /** Each stuck schedule costs a timeout and a restart. */
 const stuckMax = 3
 /** Each doubted key costs a pass of serial runs. */
@@ -33,13 +31,12 @@ export class Search {
   readonly #harness: Harness
   readonly #options: RaceOptions
   readonly #calibration: Calibration
+  readonly #trials: Trials
   readonly #frontier: Frontier
   readonly #hiddenSteps: HiddenSteps
   readonly #revision: number
   readonly #faults = new Map<RaceFault, number>()
   readonly #doubts: RaceDoubt[] = []
-  /** The responses with status 5xx that freshly started replicas give too. */
-  readonly #ownErrors = new Set<string>()
   readonly #notes: Notes
   /** The keys and tables that are doubted already. */
   readonly #unclear = new Set<string>()
@@ -54,14 +51,13 @@ export class Search {
   #badResponse: RaceFinding | undefined
   /** The first schedule behind a doubt. */
   #suspect: RaceFinding | undefined
-  /** A fault may have left a process with a dead connection, or in a state of its own. */
-  #mayBeDamaged = false
 
   constructor(harness: Harness, options: RaceOptions) {
     this.#harness = harness
     this.#options = options
     this.#notes = new Notes(harness)
     this.#calibration = new Calibration(harness)
+    this.#trials = new Trials(harness, this.#calibration, () => this.isOutdated)
     this.#frontier = new Frontier((shape) => harness.profile.isContended(shape))
     this.#hiddenSteps = new HiddenSteps(harness.deployment.stores.footprint)
     this.#revision = harness.profile.revision
@@ -124,7 +120,7 @@ export class Search {
       if (plan === undefined) break
       this.#phase = 'searching'
       this.#running = 1
-      const trial = await this.#follow(plan)
+      const trial = await this.#trials.follow(plan)
       this.#running = 0
       this.#searchMs = harness.clock.elapsed() - began
       await this.#assess(trial)
@@ -136,7 +132,7 @@ export class Search {
     this.#report()
     // Work and state that only a concurrent run causes show here at the latest.
     await harness.watchIdle(harness.settings.settleMs / 2)
-    await this.#recalibrate()
+    await this.#trials.recalibrate()
     await prefetchCheck.run()
     if (this.#counts.stuck < stuckMax)
       this.#doubts.push(...(await unreachedOf(harness, this.#counts.schedules)))
@@ -145,7 +141,7 @@ export class Search {
   async #replay(plan: RacePlan): Promise<void> {
     const { breakpoint } = this.#options
     const began = this.#harness.clock.elapsed()
-    const trial = await this.#followSaved(plan)
+    const trial = await this.#trials.followSaved(plan)
     this.#searchMs = this.#harness.clock.elapsed() - began
     await this.#assess(trial)
     if (breakpoint === undefined || this.isOutdated) return
@@ -155,52 +151,7 @@ export class Search {
         'bad-file',
         `The schedule has ${length} steps, so it cannot wait at step ${breakpoint.step}`,
       )
-    await this.#try({ plan, breakpoint, isCrashReal: true, awaitsRepair: false })
-  }
-
-  /** A plan that names no poll may be one of 0.5, and without a delivery one of 0.4. If it does not fail as it is, it runs as it would have then. */
-  async #followSaved(plan: RacePlan): Promise<Trial> {
-    const { profile, deployment } = this.#harness
-    const shapes = plan.flatMap(({ after, shape }) => [after?.shape ?? shape, shape])
-    const polls = profile.jobs.map(({ statement }) => statement.shape)
-    const lacks = (all: readonly string[]): boolean =>
-      all.length > 0 && !shapes.some((shape) => all.includes(shape))
-    const readings = [
-      ...(lacks(polls) ? (['polls'] as const) : []),
-      ...(deployment.queues.broker === undefined && lacks([...profile.deliveries])
-        ? (['own-number', 'feeders-number'] as const)
-        : []),
-    ]
-    profile.oldWorkers = undefined
-    let best = await this.#follow(plan)
-    for (const reading of readings) {
-      const hasFailed = best.problem !== undefined || best.stuck !== undefined
-      if ((best.hasFollowedPlan && hasFailed) || this.isOutdated) break
-      const before: Profile['oldWorkers'] = profile.oldWorkers
-      profile.oldWorkers = reading
-      const trial = await this.#follow(plan)
-      if (trial.hasFollowedPlan) best = trial
-      else profile.oldWorkers = before
-    }
-    return best
-  }
-
-  /** Runs a plan until a run counts. What stays odd after an earlier fault is tried again on fresh processes. */
-  async #follow(plan: RacePlan): Promise<Trial> {
-    for (let attempt = 1; ; attempt++) {
-      const mayBeDamaged = this.#mayBeDamaged
-      let trial = await this.#try({ plan, awaitsRepair: false })
-      while (trial.needsReplica) trial = await this.#try({ plan, awaitsRepair: false })
-      const errors = unexplainedErrorsOf(trial)
-      if (!mayBeDamaged) for (const error of errors) this.#ownErrors.add(error)
-      const isOdd = !trial.hasFollowedPlan || errors.some((error) => !this.#ownErrors.has(error))
-      const isStuck = trial.stuck !== undefined
-      const counts = isStuck
-        ? !mayBeDamaged || isCrashSpared(trial)
-        : trial.queueFailure !== undefined || (!isOdd && !trial.isExploratory && !trial.timedOut)
-      if (counts || attempt === attemptsMax || this.isOutdated) return trial
-      if (mayBeDamaged && (isStuck || (isOdd && attempt > 1))) await this.#renewReplicas()
-    }
+    await this.#trials.run({ plan, breakpoint, isCrashReal: true, awaitsRepair: false })
   }
 
   async #assess(trial: Trial): Promise<void> {
@@ -256,7 +207,7 @@ export class Search {
       ].filter(({ detail }) => !isWrong && !this.#unclear.has(detail))
     }
     if (newDoubts().length === 0 || this.#unclear.size >= unclearMax) return
-    await this.#learnMore(outcome)
+    await this.#trials.learnMore(outcome)
     for (const doubt of newDoubts()) {
       this.#unclear.add(doubt.detail)
       this.#doubts.push(doubt)
@@ -264,16 +215,9 @@ export class Search {
     }
   }
 
-  /** A later pass shows more of what varies by itself, such as a time in seconds. */
-  async #learnMore({ steps }: Outcome): Promise<void> {
-    await this.#harness.watchIdle(1_000)
-    await this.#recalibrate()
-    await this.#calibration.tryExpiry(steps)
-  }
-
   async #confirmResponse(found: Trial): Promise<void> {
     const { replays = 5 } = this.#options
-    if (found.problem !== undefined) await this.#learnMore(found.problem.outcome)
+    if (found.problem !== undefined) await this.#trials.learnMore(found.problem.outcome)
     const { oracle } = this.#calibration
     const failures = found.problem
       ? failuresOf(found.problem.outcome, oracle, this.#harness.settings)
@@ -286,7 +230,7 @@ export class Search {
     if (this.isOutdated || this.#calibration.keepsState || isExplained) return
     const failed: Trial[] = []
     for (let count = 0; count < replays; count++) {
-      const trial = await this.#try({ plan: found.taken.plan, awaitsRepair: true })
+      const trial = await this.#trials.run({ plan: found.taken.plan, awaitsRepair: true })
       if (trial.problem?.type === type) failed.push(trial)
     }
     this.#badResponse = this.#conclude(found, failed, replays / 2)
@@ -297,7 +241,7 @@ export class Search {
     const { replays = 5 } = this.#options
     const trials: Trial[] = []
     for (let count = 0; count < replays; count++)
-      trials.push(await this.#try({ ...options, isCrashReal: true, awaitsRepair: false }))
+      trials.push(await this.#trials.run({ ...options, isCrashReal: true, awaitsRepair: false }))
     const failed = trials.filter(({ queueFailure }) => queueFailure !== undefined)
     const [first = found] = trials
     this.#counts.schedules ||= 1
@@ -309,7 +253,7 @@ export class Search {
     const { plan } = found.taken
     const { replays = 5 } = this.#options
     if (this.#harness.settings.invariant === undefined && found.problem !== undefined) {
-      await this.#learnMore(found.problem.outcome)
+      await this.#trials.learnMore(found.problem.outcome)
       const { isWrong, hasWrongData } = this.#calibration.oracle.judge(found.problem.outcome)
       if (this.isOutdated || this.#calibration.keepsState || !isWrong) return
       const problem = { ...found.problem, type: 'wrong-response' } as const
@@ -320,14 +264,14 @@ export class Search {
     let isCrashReal = true
     for (let count = 0; count < replays; count++) {
       const isFirst = failed.length === 0
-      let trial = await this.#try({
+      let trial = await this.#trials.run({
         plan,
         isCrashReal: isCrashReal && isFirst,
         awaitsRepair: isFirst,
       })
       if (trial.wipedBy !== undefined) {
         isCrashReal = false
-        trial = await this.#try({ plan, awaitsRepair: true })
+        trial = await this.#trials.run({ plan, awaitsRepair: true })
       }
       if (trial.problem?.type === 'wrong') failed.push(trial)
       else if (isFirst && trial.stuck !== undefined) return this.#recordStuck(trial)
@@ -356,24 +300,6 @@ export class Search {
       this.#doubts.push({ code: 'not-replayed', detail: `${this.#counts.schedules}` })
     this.#suspect ??= this.#findingOf(found, replays, failed.length)
     return undefined
-  }
-
-  async #try(options: TrialOptions): Promise<Trial> {
-    const trial = await runTrial(this.#harness, this.#calibration.oracle, options)
-    const { fault } = trial.taken
-    if (fault !== undefined && fault !== 'expire' && fault !== 'retry') this.#mayBeDamaged = true
-    return trial
-  }
-
-  async #recalibrate(): Promise<void> {
-    this.#harness.checkTraffic()
-    if (this.#mayBeDamaged) await this.#follow([])
-    await this.#calibration.repeat()
-  }
-
-  async #renewReplicas(): Promise<void> {
-    await this.#harness.killReplicas()
-    this.#mayBeDamaged = false
   }
 
   #report(): void {
@@ -470,8 +396,4 @@ export class Search {
 
 function hasFailedRequest({ problem, failures }: Trial): boolean {
   return problem?.type === 'failed-request' || failures.some(isFailed)
-}
-
-function isCrashSpared({ taken, steps }: Trial): boolean {
-  return taken.fault === 'crash' && steps.every(({ type }) => type !== 'restart')
 }

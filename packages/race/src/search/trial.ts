@@ -179,3 +179,8 @@ async function assess(
     excused: [],
   }
 }
+
+/** Whether its replica only counted as crashed, and was not killed. */
+export function isCrashSpared({ taken, steps }: Trial): boolean {
+  return taken.fault === 'crash' && steps.every(({ type }) => type !== 'restart')
+}

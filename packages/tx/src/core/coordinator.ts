@@ -1,3 +1,4 @@
+// Over 450 lines: a transaction from its begin to phase two, beside the recovery that must leave it alone.
 /**
  * Two-phase commit with presumed abort.
  *
