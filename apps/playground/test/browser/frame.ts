@@ -39,6 +39,8 @@ interface Frame {
 
 /** Expects few controls, a large stage and whole participants. Returns the places of those. */
 export async function expectFrame(page: Page): Promise<readonly string[]> {
+  // The picture's code is a download of its own, which may arrive after the sentence is there.
+  await page.locator('[data-testid=lab-picture] [data-participant]').first().waitFor()
   const { controls, share, hidden, places } = await page.evaluate<Frame>(measure)
   expect(controls).toBeLessThanOrEqual(controlsMax)
   expect(share).toBeGreaterThanOrEqual(0.5)
