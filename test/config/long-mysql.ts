@@ -2,4 +2,4 @@ import long from './long.ts'
 import { onMysql } from './on-mysql.ts'
 
 /** `npm run test:long-mysql`. */
-export default onMysql(long)
+export default onMysql({ ...long, test: { ...long.test, exclude: [] } })

@@ -1,6 +1,12 @@
 import { availableParallelism } from 'node:os'
 import services from './services.ts'
 
+/** These searches do not depend on the SQL server, so they run once, on MySQL. */
+const onlyOnMysql = [
+  'apps/cli/test/services/long/race-{designs,shop}.test.ts',
+  'packages/race/test/services/long/{causes,cleanup,cost,first-attempt,not-connected,traps}.test.ts',
+]
+
 /** The service and browser tests that take too long for `.ci/run`: `npm run test:long`. */
 export default {
   ...services,
@@ -10,7 +16,7 @@ export default {
       '{packages,apps}/*/test/{services,browser}/long/**/*.test.ts',
       'test/services/long/**/*.test.ts',
     ],
-    exclude: [],
+    exclude: onlyOnMysql,
     testTimeout: 1_200_000,
     // Most of these start several clusters at once, and leave no idle time.
     maxWorkers: availableParallelism(),

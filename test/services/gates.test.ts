@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import { repository } from '../config/base.ts'
 import browser from '../config/browser.ts'
 import fast from '../config/fast.ts'
+import longMysql from '../config/long-mysql.ts'
 import long from '../config/long.ts'
 import services from '../config/services.ts'
 
@@ -82,12 +83,12 @@ test.for([
 })
 
 test('every test file is in exactly one configuration', () => {
-  const configured = [fast, services, long, browser].flatMap(
-    ({ test: { root = '.', include, exclude } }) => {
-      const cwd = resolve(repository, root)
-      return globSync(include, { cwd, exclude }).map((file) => join(cwd, file))
-    },
-  )
+  const filesOf = ({ test: { root = '.', include, exclude } }) => {
+    const cwd = resolve(repository, root)
+    return globSync(include, { cwd, exclude }).map((file) => join(cwd, file))
+  }
+  const onEitherServer = new Set([long, longMysql].flatMap(filesOf))
+  const configured = [...[fast, services, browser].flatMap(filesOf), ...onEitherServer]
   const all = globSync('{apps,packages,test,pack,extras}/**/*.{test,spec}.{ts,tsx,js}', {
     cwd: repository,
     exclude: ['**/node_modules', '**/dist'],
