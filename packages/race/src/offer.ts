@@ -31,6 +31,8 @@ export interface Offer {
   readonly delay?: DelayedMessage | undefined
   /** If no consumer is free but the broker would send it to one: the queue on whose message that one is at work. */
   readonly prefetchedBeside?: string | undefined
+  /** Whether that is another queue of the same channel, whose consumers the client may run side by side. */
+  readonly wouldOverlap?: boolean
 }
 
 /** A thread or a channel of the service that takes messages. */

@@ -233,7 +233,10 @@ export class Deliveries {
 
   #isPossible(job: Pending['job']): boolean {
     if (!('shape' in job) || this.#freeConsumersOf(job).length > 0) return true
-    if (job.prefetchedBeside) this.#run.context.profile.backlogged.add(job.prefetchedBeside)
+    const { context } = this.#run
+    if (job.prefetchedBeside) context.profile.backlogged.add(job.prefetchedBeside)
+    if (job.wouldOverlap && !context.settings.ignore(job.queue))
+      context.doubt('prefetched-message', job.queue)
     const isCrowded = this.#gates.every((gate) => this.#loadOf(gate) > 0)
     if (job.consumers.some(({ state }) => state === 'blocked'))
       noteSharedConnection(this.#run, job.shape, isCrowded)

@@ -7,7 +7,7 @@ export class Broker {
   topology = { isShared: false }
   unordered = new Set()
   stoppedListeners = []
-  /** Each has `queue`, `replica`, `prefetch`, `unacknowledged` and `deliver`. */
+  /** Each has `queue`, `replica`, `prefetch`, `unacknowledged` and `deliver`. Those with `sharesChannel` have one in each replica. */
   consumers = new Set()
   #queues
   #waiting = []
@@ -43,7 +43,8 @@ export class Broker {
     return [...firsts].flatMap(([queue, message]) => {
       const all = [...this.consumers].filter((one) => one.queue === queue)
       const active = this.#queues[queue]?.hasSingleConsumer ? all.slice(0, 1) : all
-      const free = active.filter(({ unacknowledged }) => unacknowledged === 0)
+      const isBeside = (one) => this.#othersOnChannel(one).some((other) => other.unacknowledged > 0)
+      const free = active.filter((one) => one.unacknowledged === 0 && !isBeside(one))
       const isPrefetched = free.length === 0 && active.some(({ prefetch }) => prefetch > 1)
       if (all.length === 0) return []
       return {
@@ -55,6 +56,7 @@ export class Broker {
         canRedeliver: true,
         isVisible: false,
         prefetchedBeside: isPrefetched ? queue : undefined,
+        wouldOverlap: free.length === 0 && active.some(isBeside),
       }
     })
   }
@@ -74,6 +76,13 @@ export class Broker {
   noteListeners() {}
   resetRounds() {}
   forget() {}
+
+  #othersOnChannel(consumer) {
+    const shared = [...this.consumers].filter(
+      ({ replica, sharesChannel }) => sharesChannel && replica === consumer.replica,
+    )
+    return shared.includes(consumer) ? shared.filter((one) => one !== consumer) : []
+  }
 
   #offer(consumer, message) {
     const take = (messages) => {

@@ -68,9 +68,9 @@ export class Process {
   }
 
   /** A `plain` listener takes its messages one after the other, a `pool` side by side, and a `batch` together. */
-  #listen({ queue, work, prefetch = 1, style = 'plain' }) {
+  #listen({ queue, work, prefetch = 1, style = 'plain', sharesChannel }) {
     const { broker, index } = this.#link
-    const consumer = { queue, prefetch, replica: index, unacknowledged: 0 }
+    const consumer = { queue, prefetch, sharesChannel, replica: index, unacknowledged: 0 }
     let turn = Promise.resolve()
     const handle = (...bodies) => this.#think().then(() => this.#run(work(...bodies)))
     consumer.deliver = (messages) => {

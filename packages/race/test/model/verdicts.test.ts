@@ -1,6 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { searchModel } from './deployment.ts'
+import { publish, sql } from './program.ts'
 import { designs, machines, shopOf, surroundings } from './shops.ts'
 import { expectSoundVerdict, expectStallIsHarmless, stalled } from './verdicts.ts'
 
@@ -38,6 +39,28 @@ test.each([
 ])('%s', async (_, design, verdict) => {
   const shop = { guard: 'row-lock', scope: 'within', write: 'blind', ...design }
   expect(await expectSoundVerdict(shop, { prefetch: 10 }, {})).toMatchObject({ verdict })
+})
+
+test.each([
+  [false, { verdict: 'violated' }],
+  [true, { verdict: 'undecided', doubts: [{ code: 'prefetched-message' }] }],
+])('two racing consumers of two queues, on one channel: %s', async (sharesChannel, expected) => {
+  function* work() {
+    const [{ n }] = yield* sql('select n from sold')
+    yield* sql(`update sold set n = ${n + 1}`)
+  }
+  function* send() {
+    yield* publish('paid', 1)
+    yield* publish('sent', 1)
+  }
+  const listeners = ['paid', 'sent'].map((queue) => ({ queue, work, sharesChannel }))
+  const invariant = 'select n = 2 from sold'
+  const result = await searchModel({
+    schema: ['create table sold (n int)', 'insert into sold values (0)'],
+    file: { requests: ['POST /send'], replicas: 1, rabbitmq: true, invariant },
+    start: () => ({ routes: { send }, listeners }),
+  })
+  expect({ ...result, doubts: result.doubts.slice(0, 1) }).toMatchObject(expected)
 })
 
 test("a timeout that follows the manual's advice is cleared, also beside the key of a login", async () => {

@@ -63,6 +63,8 @@ export interface Subscription {
   readonly channel: { readonly isBusy: boolean }
   readonly acknowledges: boolean
   readonly isExclusive: boolean
+  /** Whether it may run beside another consumer of its channel. */
+  readonly isConcurrent: boolean
   /** Whether the broker would send it further messages before it has answered the first. */
   readonly prefetches: boolean
   /** If the broker would send it a message although its channel is at work: the queue of that work. */
@@ -253,6 +255,8 @@ export class Broker {
         const { queue, round, delay } = message
         const all = this.#activeOf(queue)
         const free = all.filter(({ channel }) => !channel.isBusy)
+        const prefetcher = free.length > 0 ? undefined : all.find((one) => one.prefetchesBeside())
+        const prefetchedBeside = prefetcher?.prefetchesBeside()
         return {
           id: queue,
           shape: messageShape('deliver', queue),
@@ -262,8 +266,8 @@ export class Broker {
           consumers: free.map((subscription) => this.#consumerOf(subscription, message)),
           canRedeliver: all.every(({ acknowledges }) => acknowledges),
           isVisible: false,
-          prefetchedBeside:
-            free.length > 0 ? undefined : all.map((one) => one.prefetchesBeside()).find(Boolean),
+          prefetchedBeside,
+          wouldOverlap: prefetcher?.isConcurrent === true && prefetchedBeside !== queue,
         }
       })
   }

@@ -27,9 +27,9 @@ describe.skipIf(!hasRabbitmq())('RabbitMQ behind its proxy', () => {
     return () => cleanup.run()
   }, 300_000)
 
-  async function open(virtualHost = 'shop') {
+  async function open(virtualHost = 'shop', clientProperties = {}) {
     const url = `amqp://127.0.0.1:${proxy.port}/${virtualHost}`
-    const connection = await connect(url)
+    const connection = await connect(url, { clientProperties })
     onTestFinished(() => connection.close())
     return connection
   }
@@ -168,6 +168,22 @@ describe.skipIf(!hasRabbitmq())('RabbitMQ behind its proxy', () => {
       expect((await offer()).prefetchedBeside).toBe(queue)
       channel.ack(message)
     })
+  })
+
+  test.each([
+    ['Go', true],
+    ['Java', false],
+  ])('two queues on one channel of a client in %s overlap: %s', async (platform, wouldOverlap) => {
+    const [first, second] = [await declare(), await declare()]
+    const channel = await (await open('shop', { platform })).createChannel()
+    await channel.prefetch(1)
+    for (const { queue, send } of [first, second]) {
+      await channel.consume(queue, ignore)
+      await send('a')
+    }
+    expect(await second.offer()).toMatchObject({ wouldOverlap: false })
+    await (await first.offer()).consumers[0].deliver(false)
+    expect(await second.offer()).toMatchObject({ prefetchedBeside: first.queue, wouldOverlap })
   })
 
   test('one acknowledgement settles two messages', async () => {

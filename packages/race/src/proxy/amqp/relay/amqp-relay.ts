@@ -5,7 +5,7 @@ import { loginArguments } from '../../../stores/rabbitmq/client.ts'
 import { ByteQueue, checkFrameSize } from '../../byte-queue.ts'
 import type { Connection, ProxyListener } from '../../connection.ts'
 import { Channel, type ChannelContext } from './channel.ts'
-import { FieldReader } from '../fields.ts'
+import { FieldReader, fieldsIn, textIn } from '../fields.ts'
 import { type Method, MethodReader, methodFrame, protocolHeader, reasonOf } from '../frames.ts'
 import { StepQueue } from './step-queue.ts'
 
@@ -28,6 +28,7 @@ export class AmqpRelay {
   /** Also those that have closed, but whose acknowledgement is still held. */
   readonly #all = new Set<Channel>()
   #hasGreeted = false
+  #platform: string | undefined
   /** The bytes of the client that its channels have not passed on. */
   #heldBytes = 0
 
@@ -36,6 +37,7 @@ export class AmqpRelay {
     this.#server = server
     this.#context = {
       ...shared,
+      isConcurrent: () => this.#platform !== 'Java',
       toClient: (bytes) => void (client.writable && client.write(bytes)),
       toServer: (bytes) => void (server.writable && server.write(bytes)),
       cut: () => this.#cut(),
@@ -86,8 +88,10 @@ export class AmqpRelay {
         broker.onOpen(new FieldReader(method.args).shortString())
         return toServer(methodFrame(0, name, broker.address.database, '', 0))
       }
-      if (name !== 'connection.start-ok' || broker.topology.isShared) return toServer(bytes)
+      if (name !== 'connection.start-ok') return toServer(bytes)
       const properties = new FieldReader(method.args).longString()
+      this.#platform = textIn(fieldsIn(properties, 'table'), 'platform')
+      if (broker.topology.isShared) return toServer(bytes)
       return toServer(methodFrame(0, name, ...loginArguments(broker.address, properties)))
     }
     if (name === 'channel.open' && this.#channels.get(id)?.steps.isClosed !== false) {

@@ -10,6 +10,8 @@ export interface ConsumerContext extends StepContext {
   readonly broker: Broker
   readonly replica: number
   readonly toClient: (bytes: Buffer) => void
+  /** Whether the client may run the consumers of one channel side by side. Java's runs them one after the other. */
+  readonly isConcurrent: () => boolean
 }
 
 interface Unacknowledged {
@@ -60,7 +62,7 @@ export class ChannelConsumer {
 
   /** Returns false if an exclusive consumer rules it out. */
   onConsume(queue: string, args: Buffer): boolean {
-    const { broker, replica, toClient } = this.#context
+    const { broker, replica, toClient, isConcurrent } = this.#context
     const reader = new FieldReader(args).skip(2)
     reader.shortString()
     const tag = reader.shortString() || `amq.ctag-${this.#id}-${++this.#consumerCount}`
@@ -78,6 +80,7 @@ export class ChannelConsumer {
       channel: this,
       acknowledges,
       isExclusive: (bits & 4) !== 0,
+      isConcurrent: isConcurrent(),
       // No prefetch limits a consumer that does not acknowledge.
       prefetches: this.#prefetches || !acknowledges,
       prefetchesBeside: () => {
