@@ -59,7 +59,7 @@ describe.for(labs)('by hand in $name', (lab) => {
         expect(page.judged).toMatchObject({ verdict: plain.verdict, traceHash: plain.traceHash })
         expect(plain.verdicts.map(({ by }) => by)).not.toContain('no client throws')
       }),
-      { numRuns: process.env.LOCKSTEP_LONG ? 60 : 3 },
+      { numRuns: process.env.LOCKSTEP_LONG === '1' ? 60 : 3 },
     ))
 
   test('the console accepts what it prints, in both languages', async () => {

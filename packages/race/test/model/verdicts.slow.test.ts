@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { designs, isOutOfReach, machines, surroundings } from './shops.ts'
 import { expectSoundVerdict, expectStallIsHarmless, stalled } from './verdicts.ts'
 
-const isLong = Boolean(process.env.LOCKSTEP_LONG)
+const isLong = process.env.LOCKSTEP_LONG === '1'
 const timeoutMs = 3_600_000
 
 test('verdicts are sound, and nine of ten correct services within reach are cleared', {

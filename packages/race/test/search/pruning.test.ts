@@ -177,7 +177,7 @@ test('the pruned search has every outcome of the full one', async () => {
         expect(await outcomesOf(true)).toEqual(await outcomesOf(false))
       },
     ),
-    { examples, seed: 1, numRuns: process.env.LOCKSTEP_LONG ? 1_000 : 25 },
+    { examples, seed: 1, numRuns: process.env.LOCKSTEP_LONG === '1' ? 1_000 : 25 },
   )
 }, 300_000)
 
