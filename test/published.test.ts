@@ -1,7 +1,15 @@
 import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { examplesOf, type PublishedPackage, promisedBy, published } from './published.ts'
+import { installLine, withDependencies } from '../pack/tarballs.ts'
+import {
+  examplesOf,
+  libraries,
+  packedBy,
+  type PublishedPackage,
+  promisedBy,
+  published,
+} from './published.ts'
 
 const oneLine = 'npm install git+file:///path/to/lockstep'
 
@@ -43,6 +51,22 @@ describe.each(published)('$name', (one) => {
       Object.fromEntries(Object.keys(peerDependencies).map((name) => [name, { optional: true }])),
     )
   })
+})
+
+test.for(libraries)('the pages of $name pack it, with what their examples import', (one) => {
+  const imported = examplesOf(one)
+    .join('\n')
+    .matchAll(/from '@lockstep\/(\w+)/g)
+  const packed = withDependencies(packedBy(one))
+  expect(packed[0]).toBe(basename(one.folder))
+  expect(packed).toEqual(expect.arrayContaining(Array.from(imported, ([, name]) => name)))
+})
+
+test('the ids need two more packages, and the install line quotes a path with a space', () => {
+  expect(withDependencies(['idgen'])).toEqual(['idgen', 'drivers', 'process'])
+  expect(installLine(['/a/b-0.1.tgz', '/我的 项目/c.tgz'])).toBe(
+    'npm install /a/b-0.1.tgz "/我的 项目/c.tgz"',
+  )
 })
 
 test('the playground brings what all labs need', () => {

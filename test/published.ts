@@ -44,11 +44,21 @@ const continuations = new Map([
   ['@lockstep/zab', ['../../docs/zab.md']],
 ])
 
-/** The blocks of TypeScript in a package's README, and in the pages that continue it. */
-export function examplesOf({ name, folder }: PublishedPackage): readonly string[] {
+/** A package's README, and the pages that continue it. */
+export function readPages({ name, folder }: PublishedPackage): string {
   const pages = ['README.md', ...(continuations.get(name) ?? [])]
-  const text = pages.map((page) => readFileSync(join(folder, page), 'utf8')).join('\n')
-  const blocks = text.matchAll(/```ts\n([\s\S]*?)```/g)
+  return pages.map((page) => readFileSync(join(folder, page), 'utf8')).join('\n')
+}
+
+/** The libraries that those pages tell a reader to pack. */
+export function packedBy(one: PublishedPackage): readonly string[] {
+  const commands = readPages(one).matchAll(/npm run pack:library -- ([a-z ]+)/g)
+  return Array.from(commands, ([, names = '']) => names.split(' ')).flat()
+}
+
+/** The blocks of TypeScript in those pages. */
+export function examplesOf(one: PublishedPackage): readonly string[] {
+  const blocks = readPages(one).matchAll(/```ts\n([\s\S]*?)```/g)
   return Array.from(blocks, ([, code = '']) => code)
 }
 

@@ -74,7 +74,7 @@ describe('npm installs the tarball globally', () => {
   globalCases(project)
 })
 
-describe.for(['10.34.11', '12.31.0'])('pnpm %s installs the tarball', (version) => {
+describe.for(['10.34.11', '12.32.0'])('pnpm %s installs the tarball', (version) => {
   const project = projectNamed(`pnpm-${version}`)
   beforeAll(async () => {
     await project.write('package.json', '{ "type": "module" }')

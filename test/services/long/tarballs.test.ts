@@ -159,13 +159,6 @@ test.for([
 })
 
 describe('what only labs need is not installed', () => {
-  test('with the ids', async () => {
-    const ids = new OutsideProject(join(directory.path, 'ids'))
-    await ids.install(published.filter(({ name }) => /\/(drivers|idgen|process)$/.test(name)))
-    const installed = (await ids.run('npm', 'ls', '--all', '--parseable')).split('\n')
-    expect(installed.map((path) => basename(path))).toEqual(['ids', 'drivers', 'idgen', 'process'])
-  })
-
   test('with the locks, which say what a fence lacks', async () => {
     const locks = new OutsideProject(join(directory.path, 'locks'))
     await locks.install(published.filter(({ name }) => /\/(drivers|lock|process)$/.test(name)))
