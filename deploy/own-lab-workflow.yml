@@ -16,14 +16,14 @@ jobs:
       LAB: ./my-lab.ts
       RUNS: 100000
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 26, cache: npm }
       - run: npm ci
       # Each night has new seeds.
       - run: npx --no-install lockstep campaign start "$LAB" --runs "$RUNS" --seed $((GITHUB_RUN_NUMBER * RUNS)) --results results
       - if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: campaign
           path: results

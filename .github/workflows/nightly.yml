@@ -14,8 +14,8 @@ jobs:
     outputs:
       names: ${{ steps.list.outputs.names }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 26, cache: npm }
       - run: npm ci
       - id: list
@@ -32,14 +32,14 @@ jobs:
       LAB: ${{ matrix.lab }}
       RUNS: 100000
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 26, cache: npm }
       - run: npm ci
       # Each night has new seeds.
       - run: npx --no-install lockstep campaign start "$LAB" --runs "$RUNS" --seed $((GITHUB_RUN_NUMBER * RUNS)) --results results
       - if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: campaign-${{ matrix.lab }}
           path: results
@@ -60,7 +60,7 @@ jobs:
       LOCKSTEP_LONG: ${{ matrix.long }}
     steps:
       # The last release's tests come from the history.
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { fetch-depth: 0 }
       - run: git config --global --add safe.directory '*'
       - run: npm install --global "$(node -p "require('./package.json').packageManager")"
@@ -71,7 +71,7 @@ jobs:
   release:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 26, cache: npm }
       - run: npm run release -- --dry-run

@@ -59,6 +59,7 @@ test.for([
   ['deploy/own-lab-workflow.yml', ofWorkflow, 'runs-on'],
   ['.github/workflows/ci.yml', ofWorkflow, 'pull_request'],
   ['.github/workflows/nightly.yml', ofWorkflow, 'schedule'],
+  ['.github/workflows/pages.yml', ofWorkflow, 'workflow_dispatch'],
 ] as const)(
   '%s fits its schema, and a misspelt word does not',
   async ([path, mistakesIn, word]) => {
