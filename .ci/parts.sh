@@ -37,6 +37,9 @@ part_last-release() {
   tally env -u LOCKSTEP_LONG npm run test:last-release -- --shard="$1"
 }
 
-part_workspaces() {
-  [[ $1 != 1/* ]] || tally env -u LOCKSTEP_LONG npm run test:workspaces -- --force --continue --log-prefix=none
+# It runs only if it is named. The second step repeats tests of `run`, to show that no workspace needs another one's.
+part_nightly() {
+  [[ $1 == 1/* ]] || return 0
+  LOCKSTEP_MYSQL_BIN=$mysql_bin tally npm run test:nightly
+  tally env -u LOCKSTEP_LONG npm run test:workspaces -- --force --continue --log-prefix=none
 }

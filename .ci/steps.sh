@@ -3,7 +3,7 @@ export CI=true
 
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
-touch "$scratch"/{failures,times}
+touch "$scratch"/{failures,times,slow}
 passed=0 failed=0 skipped=0
 declare -A background
 
@@ -43,6 +43,7 @@ tally() {
   # A command that crashes, or runs no test, has failed although no test has.
   if ((counts[1] == 0 && (code != 0 || counts[0] == 0))); then counts[1]=1; fi
   passed=$((passed + counts[0])) failed=$((failed + counts[1])) skipped=$((skipped + counts[2]))
+  sed -n 's/^slow: //p' "$scratch/output" >>"$scratch/slow"
   # A step that passes may still print expected failures.
   ((counts[1] == 0)) || first_failures <"$scratch/output" >>"$scratch/failures"
 }
@@ -58,6 +59,8 @@ first_failures() {
 
 # Prints the closing lines. A skipped test fails the run.
 conclude() {
+  printf '\n== Slowest files\n'
+  sort -rn "$scratch/slow" | awk 'NR <= 15 { printf "%5d s  %s\n", $1, $3 }'
   printf '\n== Times\n%s\n%5d s  in all\n\n' "$(cat "$scratch/times")" "$SECONDS"
   cut -c 1-300 "$scratch/failures"
   ((skipped == 0)) || echo 'Failed: no test may be skipped.'

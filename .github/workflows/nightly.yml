@@ -52,6 +52,9 @@ jobs:
         shard: [1, 2, 3, 4]
         # Once as for a release, and once with far more seeds.
         long: [0, 1]
+        part: ['']
+        include:
+          - { shard: 1, long: 0, part: nightly }
     container:
       image: node:26-bookworm
       # Without this capability, Docker refuses the network namespace of Seata's tests.
@@ -66,7 +69,7 @@ jobs:
       - run: npm install --global "$(node -p "require('./package.json').packageManager")"
       - uses: mamba-org/setup-micromamba@v2
         with: { init-shell: none }
-      - run: .ci/full ${{ matrix.shard }}/4
+      - run: .ci/full ${{ matrix.part }} ${{ matrix.shard }}/4
 
   release:
     runs-on: ubuntu-latest

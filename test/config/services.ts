@@ -5,7 +5,7 @@ import { LongestFirst } from './longest-first.ts'
 /** The tests that need real servers or much time: `npm run test:services`. */
 export default configOf({
   include: ['{packages,apps}/*/test/services/**/*.test.ts', 'test/services/**/*.test.ts'],
-  exclude: ['**/services/long/**'],
+  exclude: ['**/services/{long,nightly}/**'],
   globalSetup: ['test/config/extras.ts', 'test/config/bundle.ts'],
   sequence: { sequencer: LongestFirst },
   // Concurrent tests wait for the ends of leases together.

@@ -8,6 +8,7 @@ import browser from '../config/browser.ts'
 import fast from '../config/fast.ts'
 import longMysql from '../config/long-mysql.ts'
 import long from '../config/long.ts'
+import nightly from '../config/nightly.ts'
 import services from '../config/services.ts'
 
 const bash = (script: string) =>
@@ -69,6 +70,15 @@ test('the closing lines name a failure of each step, however many an earlier one
   ).toEqual(['early 1', 'early 2', 'early 3', 'late 1'])
 })
 
+test('the closing lines name the slowest files of all steps, the slowest first', () => {
+  const { stdout } = bash(
+    `source .ci/steps.sh; tally seq -f 'slow: %g s  early' 61 90; tally echo 'slow: 100 s  late'; conclude`,
+  )
+  const [, lines] = /== Slowest files\n([^]*?)\n\n/.exec(stdout)
+  expect(lines.split('\n')).toHaveLength(15)
+  expect(lines).toMatch(/^  100 s  late\n   90 s  early\n/)
+})
+
 test.for([
   'run 0/4',
   'run 5/4',
@@ -88,7 +98,7 @@ test('every test file is in exactly one configuration', () => {
     return globSync(include, { cwd, exclude }).map((file) => join(cwd, file))
   }
   const onEitherServer = new Set([long, longMysql].flatMap(filesOf))
-  const configured = [...[fast, services, browser].flatMap(filesOf), ...onEitherServer]
+  const configured = [...[fast, services, nightly, browser].flatMap(filesOf), ...onEitherServer]
   const all = globSync('{apps,packages,test,pack,extras}/**/*.{test,spec}.{ts,tsx,js}', {
     cwd: repository,
     exclude: ['**/node_modules', '**/dist'],
