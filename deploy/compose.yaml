@@ -1,4 +1,4 @@
-# Three nodes of Raft; docs/operating.md covers backups, growth and recovery. In the repository's root:
+# Three nodes of Raft; docs/guides/operating.md covers backups, growth and recovery. In the repository's root:
 #   export LOCKSTEP_SECRET=$(openssl rand -hex 32) COMPOSE_FILE=deploy/compose.yaml
 #   for node in n1 n2 n3; do docker compose run --rm --entrypoint touch $node /data/bootstrap; done
 #   docker compose up

@@ -105,10 +105,12 @@ for (const path of globSync('{packages,apps}/*/package.json', { cwd: root })) {
   if (manifest.private !== true) await stage(join(root, dirname(path)), manifest)
 }
 // The packages' READMEs link to these by relative paths.
-for (const path of globSync(['docs/*.md', '{README*,ARCHITECTURE,CONTRIBUTING}.md'], { cwd: root }))
+for (const path of globSync(['docs/**/*.md', '{README*,ARCHITECTURE,CONTRIBUTING}.md'], {
+  cwd: root,
+}))
   await cp(join(root, path), join(dist, path))
 // The apps are staged among the packages.
-for (const name of globSync(['*.md', 'docs/*.md', 'packages/*/*.md'], { cwd: dist })) {
+for (const name of globSync(['*.md', 'docs/**/*.md', 'packages/*/*.md'], { cwd: dist })) {
   const path = join(dist, name)
   writeFileSync(path, readFileSync(path, 'utf8').replaceAll(/(\]\([./]*)apps\//g, '$1packages/'))
 }

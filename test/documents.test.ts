@@ -94,10 +94,10 @@ describe.each(documents)('%s', (document) => {
 test('a planted mistake is found', () => {
   expect(
     deadLinks(
-      'docs/figures.md',
-      '[a](../README.md#first-steps) [b](../README.md#b) [c](LICENSE) [d](https://d.e)',
+      'docs/project/figures.md',
+      '[a](../../README.md#first-steps) [b](../../README.md#b) [c](LICENSE) [d](https://d.e)',
     ),
-  ).toEqual(['../README.md#b', 'LICENSE'])
+  ).toEqual(['../../README.md#b', 'LICENSE'])
   const text =
     '`packages/sim` `sim/src/world.ts` `orld.ts#World` `packages/moon/` `new.ts`\n`a/new.ts`\n'
   expect(missingFiles(text)).toEqual(['orld.ts', 'packages/moon/'])
@@ -108,7 +108,7 @@ test('a planted mistake is found', () => {
 })
 
 describe('the list of dependencies', () => {
-  const dependencies = read('docs/dependencies.md')
+  const dependencies = read('docs/project/dependencies.md')
 
   test('gives a reason for every dependency, and for nothing else', () => {
     const manifests = globSync(['{,extras/}package.json', '{packages,apps}/*/package.json'], {
@@ -128,7 +128,7 @@ describe('the list of dependencies', () => {
 })
 
 const figures = documents
-  .filter((name) => name.startsWith('docs/figures'))
+  .filter((name) => name.startsWith('docs/project/figures'))
   .map(read)
   .join('\n')
 

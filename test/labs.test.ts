@@ -1,4 +1,4 @@
-/** Every area has the same shape, which `docs/lessons.md` describes. */
+/** Every area has the same shape, which `docs/project/lessons.md` describes. */
 import { posix } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { testsOf } from './changed/affected.ts'

@@ -40,8 +40,8 @@ export function entryPointsOf({ name, exports = {} }: PublishedPackage): readonl
 
 /** The pages of the manual that continue a package's README. */
 const continuations = new Map([
-  ['@lockstep/raft', ['../../docs/raft.md']],
-  ['@lockstep/zab', ['../../docs/zab.md']],
+  ['@lockstep/raft', ['../../docs/guides/raft.md']],
+  ['@lockstep/zab', ['../../docs/reference/zab.md']],
 ])
 
 /** A package's README, and the pages that continue it. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { labs, tracedAreas } from '../apps/playground/src/areas.ts'
 import { coreLessons } from '../apps/playground/src/course/course.ts'
 
-const page = readFileSync(new URL('../docs/topics.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../docs/reference/topics.md', import.meta.url), 'utf8')
 const linked = Array.from(page.matchAll(/\?experiment=([^)]+)/g), ([, id]) => id)
 
 test('the index of topics links to every core lesson', () => {

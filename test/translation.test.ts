@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
-import { expect, test } from 'vitest'
+import { join, posix } from 'node:path'
+import { assert, expect, test } from 'vitest'
+import { addressOf } from '../apps/site/src/addresses.ts'
 import { anchorOf, documentsOf } from '../apps/site/src/guides.ts'
 
 const root = join(import.meta.dirname, '..')
@@ -55,15 +56,21 @@ function withoutComment(line: string): string {
   return line.includes('console.log') ? line : line.replace(/(^|\s+)(#|\/\/) .*/, '')
 }
 
-/** A document whose links name headings by their position, which is the same in both languages. */
-function withNumberedAnchors(name: string): string {
-  return read(name).replaceAll(/\]\(([^):#]*)#([^)]+)\)/g, (_, file: string, anchor: string) => {
-    const headings = read(file === '' ? name : join(dirname(name), file)).match(/(?<=^#+ ).+/gm)
-    return `](${file}#${headings?.map(anchorOf).indexOf(anchor)})`
-  })
+/** A document whose links name files by their address, and headings by their position. Its twin's links are the same. */
+function withComparableLinks(name: string): string {
+  return read(name).replaceAll(
+    /\]\(([^):#]*)(?:#([^)]+))?\)/g,
+    (_, file: string, anchor: string | undefined) => {
+      const path = file === '' ? name : posix.join(posix.dirname(name), file)
+      if (anchor === undefined) return `](${addressOf(path)})`
+      const headings = read(path).match(/(?<=^#+ ).+/gm)
+      return `](${addressOf(path)}#${headings?.map(anchorOf).indexOf(anchor)})`
+    },
+  )
 }
 
-const translated = documentsOf(root).filter((name) => name.endsWith('.zh.md'))
+const documents = new Map(documentsOf(root).map((name) => [addressOf(name), name]))
+const translated = [...documents.values()].filter((name) => addressOf(name).endsWith('.zh.html'))
 
 test.each(translated)('%s has no English prose', (name) => {
   const prose = read(name).replaceAll(/^```[^]*?^```$|`[^`\n]+`/gm, '')
@@ -73,8 +80,9 @@ test.each(translated)('%s has no English prose', (name) => {
 test.each(translated)(
   '%s has the headings, commands, links, names and figures of its English twin',
   (name) => {
-    const english = withNumberedAnchors(name.replace('.zh.', '.'))
-    expect(keptOf(withNumberedAnchors(name))).toEqual(keptOf(english))
+    const twin = documents.get(addressOf(name).replace('.zh.', '.'))
+    assert.isDefined(twin)
+    expect(keptOf(withComparableLinks(name))).toEqual(keptOf(withComparableLinks(twin)))
   },
 )
 

@@ -10,7 +10,7 @@ import { Counter } from '../packages/testing/src/counter.ts'
 const twins = [
   {
     name: 'raft',
-    page: 'docs/raft.md',
+    page: 'docs/guides/raft.md',
     start: startRaft,
     config: { snapshotEntries: 2, keepEntries: 0 },
   },

@@ -3,7 +3,7 @@
 # The pods wait until you bootstrap the cluster. Do that only once, when all three run:
 #   for i in 1 2 3; do kubectl exec lockstep-$i -- touch /data/bootstrap; done
 #   kubectl delete pod --selector app=lockstep
-# docs/operating.md covers backups, growth and recovery.
+# docs/guides/operating.md covers backups, growth and recovery.
 apiVersion: v1
 kind: Service
 metadata:

@@ -42,7 +42,7 @@ test.for([
   ['packages/zab/src/a.ts', 'packages/lock', 'packages/host'],
   ['packages/zab/test/a.ts', 'packages/zab', 'packages/lock'],
   ['packages/testing/src/a.ts', 'packages/drivers', 'packages/process'],
-  ['docs/histories.md', 'apps/cli', 'packages/raft'],
+  ['docs/guides/histories.md', 'apps/cli', 'packages/raft'],
   ['apps/cli/src/main.ts', 'apps/bench', 'apps/grader'],
 ] as const)('a change to %s affects %s, and not %s', ([file, affected, spared]) => {
   append(file)

@@ -11,7 +11,7 @@ import { shippedRowsOf } from './expect-current.ts'
 const lab = labNamed('shop')
 const designs = lab.form?.designs ?? []
 const rows = await shippedRowsOf(lab)
-const manuals = ['../../docs/shop.md', '../../docs/shop.zh.md'].map((path) =>
+const manuals = ['../../docs/guides/shop.md', '../../docs/zh/shop.md'].map((path) =>
   readFileSync(new URL(path, import.meta.url), 'utf8'),
 )
 

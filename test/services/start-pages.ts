@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { type Step, stepsOf } from '../tutorial.ts'
 import { follow, titleOf } from './follow.ts'
 
-/** The steps of a page in `docs`, with the tarball in `folder`. The playground takes a free port, and is stopped once it serves. */
+/** The steps of a page, by its path in `docs`, with the tarball in `folder`. The playground takes a free port, and is stopped once it serves. */
 export function startSteps(name: string, folder: string): readonly Step[] {
   const page = readFileSync(join(import.meta.dirname, '../../docs', name), 'utf8')
   return stepsOf(page.replaceAll('/path/to/lockstep', folder)).map((step) =>

@@ -20,7 +20,7 @@ ownNameCases(project)
 commandCases(project)
 
 // `long/start.test.ts` also runs the installs of these pages, and the other pages.
-describe.each(['first-lesson.md', 'first-experiment.md'])('%s', (name) => {
+describe.each(['start/first-lesson.md', 'start/first-experiment.md'])('%s', (name) => {
   const steps = startSteps(name, directory.path).filter((step) => !isGlobalInstall(step))
   const PATH = [join(project.path, 'node_modules/.bin'), process.env['PATH']].join(delimiter)
   stepCases(steps, project.path, { PATH })

@@ -28,7 +28,7 @@ test.for<readonly [source: string, found: readonly string[]]>([
   ["join(import.meta.dirname, '..', '..', 'tx', 'test')", ['packages/tx/test']],
   ['fork(`${import.meta.dirname}/../../tx/test/a.ts`)', ['packages/tx/test/a.ts']],
   ["import { a } from '../src/a.ts'", []],
-  ["read('../../../docs/locks.md')", []],
+  ["read('../../../docs/reference/locks.md')", []],
 ])('in a test of the locks, %s names %j', ([source, found]) => {
   expect(foreignCodeIn({ path: 'packages/lock/test/a.test.ts', source })).toEqual(found)
 })

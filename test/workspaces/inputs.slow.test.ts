@@ -107,7 +107,7 @@ test.for<readonly [file: string, task: string, isInput: boolean]>([
   ['apps/cli/README.md', 'site#test', true],
   ['packages/sim/src/index.ts', 'drivers#test', false],
   ['packages/drivers/test/sql.test.ts', 'lock#test', false],
-  ['docs/raft.md', 'lock#test', false],
+  ['docs/guides/raft.md', 'lock#test', false],
   ['packages/raft/lab/model/servers.ts', 'lock#test', true],
   ['packages/raft/lab/lessons/elections/en.ts', 'lock#test', false],
   ['packages/raft/lab/lessons/elections/en.ts', 'playground#build:page', true],

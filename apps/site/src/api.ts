@@ -1,12 +1,14 @@
-import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { build } from 'vite'
+import { addressOf } from './addresses.ts'
 import { type Declaration, type Member, type ModuleDocs, ModuleReader } from './declarations.ts'
 import { holdsDeprecated, isInternal, type Package, packagesOf } from './entry-points.ts'
 import { type FindEntry, guidesOf } from './guides.ts'
 import { type DocumentedPackage, pageOf, pagesOf } from './pages.ts'
 import { passagesOf } from './passages.ts'
+import { pathsIn } from './paths.ts'
 
 /** A reader that follows exports and imports from one of these packages into another. */
 export function readerOf(root: string, packages: readonly Package[]): ModuleReader {
@@ -117,10 +119,10 @@ export async function writeApi(
   const packages = documentedPackages(root)
   const guides = guidesOf(root, entriesOf(packages))
   const pages = pagesOf(packages, guides, isInPlayground)
-  const pictures = globSync('docs/*.png', { cwd: root })
+  const pictures = pathsIn(root, 'docs/pictures/*')
   const files: readonly (readonly [path: string, content: string | Buffer])[] = [
     ...pages,
-    ...pictures.map((path) => [join('guides', path), readFileSync(join(root, path))] as const),
+    ...pictures.map((path) => [addressOf(path), readFileSync(join(root, path))] as const),
     ['style.css', styleOf(root)],
     ['reader.js', readFileSync(join(import.meta.dirname, 'reader.js'))],
     ['search.js', readFileSync(join(import.meta.dirname, 'search.js'))],

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { Marked } from 'marked'
+import { addressOf, linkFrom } from './addresses.ts'
 import { escaped } from './markdown.ts'
 import { movedNotices } from './moved.ts'
 import { pathsIn } from './paths.ts'
@@ -20,7 +21,7 @@ export type FindEntry = (file: string, name: string) => string | undefined
 /** The Markdown documents of a repository, as paths from its root. */
 export function documentsOf(root: string): readonly string[] {
   const ofPackages = ['{packages,apps}/*/README*.md', '{packages,apps}/*/ARCHITECTURE.md']
-  const patterns = ['README*.md', 'docs/*.md', ...ofPackages, '*.md']
+  const patterns = ['README*.md', 'docs/**/*.md', ...ofPackages, '*.md']
   return [...new Set(patterns.flatMap((pattern) => pathsIn(root, pattern)))]
 }
 
@@ -32,12 +33,12 @@ export function anchorOf(heading: string): string {
     .replaceAll(' ', '-')
 }
 
-/** All documents as pages. They keep their folders, so their links to each other stay right. */
+/** All documents as pages. */
 export function guidesOf(root: string, findEntry: FindEntry): readonly Guide[] {
   const documents = documentsOf(root)
   return documents.map((document) => {
     const markdown = readFileSync(join(root, document), 'utf8')
-    const marked = renderer(posix.dirname(document), documents, findEntry)
+    const marked = renderer(document, documents, findEntry)
     const sections: { heading: string; text: string }[] = []
     for (const { type, raw } of marked.lexer(markdown)) {
       const last = sections.at(-1)
@@ -45,19 +46,24 @@ export function guidesOf(root: string, findEntry: FindEntry): readonly Guide[] {
         sections.push({ heading: raw.replaceAll(/^#+|`/g, '').trim(), text: '' })
       else if (last !== undefined) last.text += raw
     }
-    const isChinese = document.endsWith('.zh.md')
+    const page = addressOf(document)
     return {
-      page: posix.join('guides', document.replace(/md$/, 'html')),
-      title: `${sections[0]?.heading ?? document}${isChinese ? '（中文）' : ''}`,
-      html: movedNotices(document) + marked.parse(markdown, { async: false }),
+      page,
+      title: `${sections[0]?.heading ?? document}${page.endsWith('.zh.html') ? '（中文）' : ''}`,
+      html: movedNotices(page) + marked.parse(markdown, { async: false }),
       sections,
     }
   })
 }
 
 /** A link from an export's name to its source leads to its API entry. Other links to source files become plain text. */
-function renderer(folder: string, documents: readonly string[], findEntry: FindEntry): Marked {
+function renderer(document: string, documents: readonly string[], findEntry: FindEntry): Marked {
+  const [folder, page] = [posix.dirname(document), addressOf(document)]
   return new Marked({
+    walkTokens(token) {
+      if (token.type === 'image' && !token.href.includes('://'))
+        token.href = linkFrom(page, addressOf(posix.join(folder, token.href)))
+    },
     renderer: {
       html: ({ text }) => escaped(text),
       heading({ depth, text, tokens }) {
@@ -68,10 +74,10 @@ function renderer(folder: string, documents: readonly string[], findEntry: FindE
         if (file === '' || href.includes('://')) return false
         const text = this.parser.parseInline(tokens)
         const path = posix.join(folder, file)
-        if (documents.includes(path)) return `<a href="${href.replace('.md', '.html')}">${text}</a>`
-        const entry = findEntry(path, label.replaceAll('`', ''))
-        if (entry === undefined) return text
-        return `<a href="${posix.relative(posix.join('/guides', folder), `/${entry}`)}">${text}</a>`
+        const address = documents.includes(path)
+          ? addressOf(path) + href.slice(file.length)
+          : findEntry(path, label.replaceAll('`', ''))
+        return address === undefined ? text : `<a href="${linkFrom(page, address)}">${text}</a>`
       },
     },
   })

@@ -1,48 +1,53 @@
 /** Keeps the addresses of released sections that are now elsewhere. */
-import { posix } from 'node:path'
+import { linkFrom } from './addresses.ts'
 
-/** Each old address with its new one. Both are paths from the repository's root. */
+/** Each old address with its new one. Both are paths from the site's folder `guides`. */
 const movedSections: ReadonlyMap<string, string> = new Map([
-  ['ARCHITECTURE.md#concepts', 'ARCHITECTURE.md#glossary'],
-  ['ARCHITECTURE.md#packages', 'docs/workspaces.md'],
-  ['ARCHITECTURE.md#races-in-a-users-service', 'packages/race/ARCHITECTURE.md'],
-  ['ARCHITECTURE.md#the-areas', 'ARCHITECTURE.md#the-products'],
-  ['ARCHITECTURE.md#the-grader', 'apps/grader/ARCHITECTURE.md'],
-  ['ARCHITECTURE.md#the-live-host', 'packages/host/ARCHITECTURE.md'],
-  ['ARCHITECTURE.md#the-page', 'apps/playground/ARCHITECTURE.md#the-page'],
-  ['ARCHITECTURE.md#the-session-protocol', 'apps/playground/ARCHITECTURE.md#the-session-protocol'],
-  ['ARCHITECTURE.md#the-simulator', 'packages/sim/ARCHITECTURE.md'],
-  ['README.md#what-else-it-does', 'docs/README.md#guides'],
-  ['README.zh.md#更多功能', 'docs/README.zh.md#指南'],
-  ['docs/campaigns.md#limits', 'docs/limits.md#campaigns'],
-  ['docs/command-line.md#races-in-your-own-service', 'docs/race-your-service.md'],
-  ['docs/live.md#behind-a-proxy', 'docs/proxy.md'],
-  ['docs/live.zh.md#使用反向代理', 'docs/proxy.zh.md'],
-  ['docs/playground.md#classes', 'docs/teaching.md'],
-  ['docs/playground.zh.md#课堂教学', 'docs/teaching.zh.md'],
-  ['docs/race.md#from-a-test', 'docs/race-your-service.md#from-a-test'],
-  ['docs/race.md#recipes', 'docs/race-your-service.md#recipes'],
-  ['docs/race.zh.md#在测试中使用', 'docs/race-your-service.zh.md#在测试中使用'],
-  ['docs/race.zh.md#常用配置', 'docs/race-your-service.zh.md#常用配置'],
-  ['docs/sagas.md#limits', 'docs/limits.md#durable-sagas'],
-  ['docs/saved-runs.md#limits', 'docs/limits.md#saved-runs'],
-  ['docs/saved-runs.zh.md#限制', 'docs/limits.zh.md#保存的运行'],
-  ['docs/transactions-across-services.md#limits', 'docs/limits.md#transactions-across-services'],
-  ['docs/zookeeper.md#behaviour', 'docs/zookeeper-differences.md#behaviour'],
-  ['docs/zookeeper.md#differences-from-zookeeper-39', 'docs/zookeeper-differences.md'],
-  ['docs/zookeeper.md#how-this-is-tested', 'docs/zookeeper-differences.md#how-this-is-tested'],
-  ['docs/zookeeper.md#limits', 'docs/zookeeper-differences.md#limits'],
-  ['docs/zookeeper.md#missing', 'docs/zookeeper-differences.md#missing'],
+  ['ARCHITECTURE.html#concepts', 'ARCHITECTURE.html#glossary'],
+  ['ARCHITECTURE.html#packages', 'docs/workspaces.html'],
+  ['ARCHITECTURE.html#races-in-a-users-service', 'packages/race/ARCHITECTURE.html'],
+  ['ARCHITECTURE.html#the-areas', 'ARCHITECTURE.html#the-products'],
+  ['ARCHITECTURE.html#the-grader', 'apps/grader/ARCHITECTURE.html'],
+  ['ARCHITECTURE.html#the-live-host', 'packages/host/ARCHITECTURE.html'],
+  ['ARCHITECTURE.html#the-page', 'apps/playground/ARCHITECTURE.html#the-page'],
+  [
+    'ARCHITECTURE.html#the-session-protocol',
+    'apps/playground/ARCHITECTURE.html#the-session-protocol',
+  ],
+  ['ARCHITECTURE.html#the-simulator', 'packages/sim/ARCHITECTURE.html'],
+  ['README.html#what-else-it-does', 'docs/README.html#guides'],
+  ['README.zh.html#更多功能', 'docs/README.zh.html#指南'],
+  ['docs/campaigns.html#limits', 'docs/limits.html#campaigns'],
+  ['docs/command-line.html#races-in-your-own-service', 'docs/race-your-service.html'],
+  ['docs/live.html#behind-a-proxy', 'docs/proxy.html'],
+  ['docs/live.zh.html#使用反向代理', 'docs/proxy.zh.html'],
+  ['docs/playground.html#classes', 'docs/teaching.html'],
+  ['docs/playground.zh.html#课堂教学', 'docs/teaching.zh.html'],
+  ['docs/race.html#from-a-test', 'docs/race-your-service.html#from-a-test'],
+  ['docs/race.html#recipes', 'docs/race-your-service.html#recipes'],
+  ['docs/race.zh.html#在测试中使用', 'docs/race-your-service.zh.html#在测试中使用'],
+  ['docs/race.zh.html#常用配置', 'docs/race-your-service.zh.html#常用配置'],
+  ['docs/sagas.html#limits', 'docs/limits.html#durable-sagas'],
+  ['docs/saved-runs.html#limits', 'docs/limits.html#saved-runs'],
+  ['docs/saved-runs.zh.html#限制', 'docs/limits.zh.html#保存的运行'],
+  [
+    'docs/transactions-across-services.html#limits',
+    'docs/limits.html#transactions-across-services',
+  ],
+  ['docs/zookeeper.html#behaviour', 'docs/zookeeper-differences.html#behaviour'],
+  ['docs/zookeeper.html#differences-from-zookeeper-39', 'docs/zookeeper-differences.html'],
+  ['docs/zookeeper.html#how-this-is-tested', 'docs/zookeeper-differences.html#how-this-is-tested'],
+  ['docs/zookeeper.html#limits', 'docs/zookeeper-differences.html#limits'],
+  ['docs/zookeeper.html#missing', 'docs/zookeeper-differences.html#missing'],
 ])
 
-/** A document's notices about its moved sections. The style sheet shows only the one that the address names. */
-export function movedNotices(document: string): string {
-  const text = document.endsWith('.zh.md') ? '这一节已移到新的页面。' : 'This section has moved.'
+/** A page's notices about its moved sections. The style sheet shows only the one that the address names. */
+export function movedNotices(page: string): string {
+  const text = page.endsWith('.zh.html') ? '这一节已移到新的页面。' : 'This section has moved.'
   const notices = Array.from(movedSections, ([from, to]) => {
-    const [file, anchor] = from.split('#')
-    const href = posix.relative(posix.dirname(`/${document}`), `/${to}`).replace('.md', '.html')
-    return file === document
-      ? `<p class="notice moved" id="${anchor}"><a href="${href}">${text}</a></p>\n`
+    const [file, anchor] = `guides/${from}`.split('#')
+    return file === page
+      ? `<p class="notice moved" id="${anchor}"><a href="${linkFrom(page, `guides/${to}`)}">${text}</a></p>\n`
       : ''
   })
   return notices.join('')

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from 'vite'
 import { describe, expect, test } from 'vitest'
+import { addressOf } from '../src/addresses.ts'
 import { documentedPackages, entriesOf } from '../src/api.ts'
 import { type Declaration, ModuleReader } from '../src/declarations.ts'
 import { firstSentence } from '../src/doc-comment.ts'
@@ -67,7 +68,7 @@ describe.each(packages.map((one) => [one.name, one] as const))('%s', (_, { modul
 test('each export that a guide links to its source leads to its API entry', () => {
   const links = documentsOf(root).flatMap((document) => {
     const found = readFileSync(join(root, document), 'utf8').matchAll(/\[`(\w+)`\]\([^)]+\.ts\)/g)
-    return Array.from(found, ([, name]) => [`guides/${document.replace(/md$/, 'html')}`, name])
+    return Array.from(found, ([, name]) => [addressOf(document), name])
   })
   expect(links.length).toBeGreaterThan(100)
   const unlinked = links.filter(([page = '', name]) => !pages.get(page)?.includes(`.html#${name}"`))

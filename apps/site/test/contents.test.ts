@@ -1,12 +1,15 @@
-import { join } from 'node:path'
+import { join, posix } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { addressOf } from '../src/addresses.ts'
 import { contentsPage, partsOf } from '../src/contents.ts'
-import { guidesOf } from '../src/guides.ts'
+import { documentsOf, guidesOf } from '../src/guides.ts'
 import type { Language } from '../src/layout.ts'
 import { pagesOf } from '../src/pages.ts'
 import { passagesOf } from '../src/passages.ts'
+import { pathsIn } from '../src/paths.ts'
 
-const guides = guidesOf(join(import.meta.dirname, '..', '..', '..'), () => undefined)
+const root = join(import.meta.dirname, '..', '..', '..')
+const guides = guidesOf(root, () => undefined)
 const pages = pagesOf([], guides)
 
 const linksIn = (language: Language) =>
@@ -24,6 +27,30 @@ test('the contents list each page once, apart from the upgrades that `upgrading.
   const listed = [contentsPage, ...linksIn('en').map(({ page }) => page)]
   const existing = guides.map(({ page }) => page)
   expect(listed.filter(inManual).toSorted()).toEqual(existing.filter(inManual).toSorted())
+})
+
+test.for(partsOf(guides, 'en'))('the folder of $title has the pages of that part', (part) => {
+  const inFolder = documentsOf(root)
+    .filter((path) => path.startsWith(`docs/${part.title.toLowerCase()}/`))
+    .filter((path) => !path.includes('/upgrading-'))
+  const listed = part.groups.flatMap(({ links }) => links.map(({ page }) => page))
+  expect(listed.filter((page) => page.startsWith('guides/docs/')).toSorted()).toEqual(
+    inFolder.map(addressOf).toSorted(),
+  )
+})
+
+test('each picture of a page is published where the page looks for it', () => {
+  const shown = guides.flatMap(({ page, html }) =>
+    Array.from(html.matchAll(/<img src="([^":]+)"/g), ([, src = '']) =>
+      posix.join(page, '..', src),
+    ),
+  )
+  expect(shown).not.toEqual([])
+  expect(pathsIn(root, 'docs/pictures/*').map(addressOf)).toEqual(expect.arrayContaining(shown))
+})
+
+test('no two documents have the same address', () => {
+  expect(new Set(guides.map(({ page }) => page)).size).toBe(guides.length)
 })
 
 test('the sidebar unfolds only the part of the open page', () => {

@@ -10,7 +10,7 @@ function numbersIn(files: string, pattern: RegExp): ReadonlySet<number> {
 }
 
 test('each failure of the document has a test with its number', () => {
-  const listed = numbersIn('../../../docs/transaction-failures.md', /(?<=^\| )\d+/gm)
+  const listed = numbersIn('../../../docs/project/transaction-failures.md', /(?<=^\| )\d+/gm)
   expect(listed.size).toBe(50)
   expect(numbersIn('**/*.ts', /(?<='scenario )\d+(?=:)/g)).toEqual(listed)
 })

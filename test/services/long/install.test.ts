@@ -1,4 +1,4 @@
-/** Each way in `docs/installing.md`, by the commands of that page. */
+/** Each way in `docs/start/installing.md`, by the commands of that page. */
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { temporaryDirectory } from '@lockstep/servers'
@@ -28,7 +28,7 @@ afterAll(() => directory.remove())
 
 /** Follows a section of the page in a project, and expects the output that it shows. */
 async function followSection(heading: string, project: OutsideProject): Promise<void> {
-  const sections = textOf('docs/installing.md').split(/^## /m)
+  const sections = textOf('docs/start/installing.md').split(/^## /m)
   const section = (sections.find((one) => one.startsWith(`${heading}\n`)) ?? '')
     .replace('/path/to/lockstep/lockstep-*.tgz', tarball)
     .replace('git+file:///path/to/lockstep', gitUrl)

@@ -138,7 +138,7 @@ describe('the toy protocol in the README of the simulator', () => {
   test('is searched as the page about explore says, and so is the installed Raft', async () => {
     await project.write('toy/package.json', '{ "type": "commonjs" }')
     await project.write('toy/my-lab.ts', code)
-    const [own = ''] = /^`searched\.ts`$[^]*?^## /m.exec(textOf('docs/explore.md')) ?? []
+    const [own = ''] = /^`searched\.ts`$[^]*?^## /m.exec(textOf('docs/guides/explore.md')) ?? []
     const [file, search] = stepsOf(own)
     if (file?.does !== 'write' || search?.does !== 'run') throw new Error('the page has changed')
     await project.write('toy/searched.ts', file.text)

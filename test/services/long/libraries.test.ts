@@ -22,7 +22,7 @@ afterAll(() => directory.remove())
 
 /** The settings that the manual gives for a package manager. */
 function settingsIn(file: string): string {
-  const [, text] = textOf('docs/installing.md').split(`\`${file}\`\n\n\`\`\`yaml\n`)
+  const [, text] = textOf('docs/start/installing.md').split(`\`${file}\`\n\n\`\`\`yaml\n`)
   return text.split('```')[0]
 }
 

@@ -6,7 +6,7 @@ import { stepsOf } from '../../tutorial.ts'
 import { follow, titleOf } from '../follow.ts'
 import { copyOfRepository, environmentIn } from '../repository-copy.ts'
 
-const page = join(import.meta.dirname, '../../../docs/new-area.md')
+const page = join(import.meta.dirname, '../../../docs/guides/new-area.md')
 
 const steps = stepsOf(readFileSync(page, 'utf8'))
 

@@ -9,8 +9,11 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { stepsOf } from '../../tutorial.ts'
 import { follow, titleOf } from '../follow.ts'
 
-const page = readFileSync(join(import.meta.dirname, '../../../docs/operating.md'), 'utf8')
-const monitoring = readFileSync(join(import.meta.dirname, '../../../docs/monitoring.md'), 'utf8')
+const page = readFileSync(join(import.meta.dirname, '../../../docs/guides/operating.md'), 'utf8')
+const monitoring = readFileSync(
+  join(import.meta.dirname, '../../../docs/reference/monitoring.md'),
+  'utf8',
+)
 
 describe('the page for operators', async () => {
   const directory = await temporaryDirectory('lockstep-operating-')

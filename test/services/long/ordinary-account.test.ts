@@ -17,7 +17,7 @@ import { createConnection } from 'mysql2/promise'
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { OutsideProject, packAllInOne } from '../outside-project.ts'
 
-const manual = readFileSync(join(import.meta.dirname, '../../../docs/shop.md'), 'utf8')
+const manual = readFileSync(join(import.meta.dirname, '../../../docs/guides/shop.md'), 'utf8')
 const [, grants = '', login = ''] =
   /```sql\n(CREATE USER[^]*?)```[^]*?mysql:\/\/(\S+)@/.exec(manual) ?? []
 const lockstep = 'node_modules/.bin/lockstep'

@@ -24,22 +24,22 @@ afterAll(() => directory.remove())
 function pageCases(name: string, installs: boolean): void {
   const cwd = join(directory.path, name)
   const steps = startSteps(name, directory.path)
-  beforeAll(() => mkdir(cwd))
+  beforeAll(() => mkdir(cwd, { recursive: true }))
   stepCases(installs ? steps : steps.filter((step) => !isGlobalInstall(step)), cwd, env)
 }
 
 // The first page of a group installs the command for the later ones. A Chinese page with the output of its twin is left out.
 describe.each([
-  ['first-lesson.md', true],
-  ['first-experiment.md', false],
-  ['first-service.md', false],
+  ['start/first-lesson.md', true],
+  ['start/first-experiment.md', false],
+  ['start/first-service.md', false],
 ])('%s', (name, installs) => {
   pageCases(name, installs)
 })
 
 describe.runIf(hasServer('mariadb') && hasMaven()).each([
-  ['first-race.md', true],
-  ['first-race.zh.md', false],
+  ['start/first-race.md', true],
+  ['zh/first-race.md', false],
 ])('%s with MariaDB', (name, installs) => {
   pageCases(name, installs)
 })

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { benchClocks, type ClockRow } from '../../src/ids/clocks.ts'
 
-const figures = join(import.meta.dirname, '../../../../docs/figures-libraries.md')
+const figures = join(import.meta.dirname, '../../../../docs/project/figures-libraries.md')
 
 /** Writes a row as the document does. */
 const line = (row: ClockRow): string => `| ${Object.values(row).join(' | ')} |`

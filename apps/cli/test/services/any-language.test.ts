@@ -4,7 +4,10 @@ import { findProgram, isAvailable, temporaryDirectory } from '@lockstep/servers'
 import { afterAll, describe, expect, test } from 'vitest'
 import { lockstep } from '../command.ts'
 
-const manual = await readFile(join(import.meta.dirname, '../../../../docs/any-language.md'), 'utf8')
+const manual = await readFile(
+  join(import.meta.dirname, '../../../../docs/guides/any-language.md'),
+  'utf8',
+)
 const directory = await temporaryDirectory('lockstep-any-language-')
 const hasJava = isAvailable(
   'java',

@@ -103,7 +103,7 @@ test.for([
 })
 
 test("the manual's file of a teacher grades answers, and a wrong one says what it lacks", async () => {
-  const manual = await readFile(join(root, 'docs/challenges.md'), 'utf8')
+  const manual = await readFile(join(root, 'docs/guides/challenges.md'), 'utf8')
   const [, example = ''] = /```ts\n([^]*?)```/.exec(manual) ?? []
   await writeFile(join(cwd, 'teacher.ts'), example)
   const resultOf = async (comparison: string) => {

@@ -6,7 +6,7 @@ import { inDirectory } from '@lockstep/servers'
 import { expect, test } from 'vitest'
 import { lockstep } from '../command.ts'
 
-const page = readFileSync(new URL('../../../../docs/histories.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../../../docs/guides/histories.md', import.meta.url), 'utf8')
 const [history = '', session = '', model = ''] = Array.from(
   page.matchAll(/^```\w*\n(.*?)^```$/gms),
   ([, text]) => text,

@@ -10,7 +10,7 @@ import { drawLine } from './stage.ts'
 
 type Language = 'en' | 'zh'
 
-const docs = join(import.meta.dirname, '../../../../docs')
+const docs = join(import.meta.dirname, '../../../../docs/pictures')
 
 /** How long a run goes on before it has enough to show. */
 const workMs = 6_000

@@ -21,7 +21,7 @@ import { type ServerOptions, startServer } from '../../src/server/server.ts'
 import { decodeFrame, encodeFrame } from '../../src/session/frame.ts'
 import type { FromSession } from '../../src/session/protocol.ts'
 
-const manual = readFileSync(join(import.meta.dirname, '../../../../docs/proxy.md'), 'utf8')
+const manual = readFileSync(join(import.meta.dirname, '../../../../docs/guides/proxy.md'), 'utf8')
 const [, block = ''] = /```nginx\n(.*?)```/s.exec(manual) ?? []
 const bare = block.replaceAll(/proxy_set_header (Host|X-Forwarded-For) .*/g, '')
 

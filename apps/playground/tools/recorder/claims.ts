@@ -1,4 +1,4 @@
-/** Holds the values and the names in a guide's texts against the recording. `docs/listings.md` has the rules. */
+/** Holds the values and the names in a guide's texts against the recording. `docs/project/listings.md` has the rules. */
 import type { LessonWords, TracedStep } from '@lockstep/patterns/lab'
 import { namesIn } from '../../src/traced/names.ts'
 import type { JavaRecording, RecordedProgram, Slot } from '../../src/traced/recording.ts'

@@ -1,4 +1,4 @@
-/** Reads the files of a lesson with Java. `docs/listings.md` describes their format. */
+/** Reads the files of a lesson with Java. `docs/project/listings.md` describes their format. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'

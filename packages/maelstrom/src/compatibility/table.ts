@@ -1,6 +1,6 @@
 /**
  * What Maelstrom does, as read in its source at cb7f072, with Jepsen 0.3.7 and Elle 0.2.2. A row without `here`
- * is the same in this package. Each row has a test, and docs/maelstrom.md lists those that differ.
+ * is the same in this package. Each row has a test, and docs/reference/maelstrom.md lists those that differ.
  */
 import type { TestSettings } from '../options.ts'
 import * as when from './conditions.ts'

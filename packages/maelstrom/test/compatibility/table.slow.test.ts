@@ -413,7 +413,10 @@ describe.each(workloadNames)('the replies of %s', (workload) => {
 })
 
 test('the manual lists exactly the rows that differ', () => {
-  const page = readFileSync(new URL('../../../../docs/maelstrom.md', import.meta.url), 'utf8')
+  const page = readFileSync(
+    new URL('../../../../docs/reference/maelstrom.md', import.meta.url),
+    'utf8',
+  )
   const listed = page
     .split('\n')
     .filter((line) => line.startsWith('| ') && !line.startsWith('| in Maelstrom'))

@@ -1,5 +1,5 @@
 /**
- * The disk-loss guarantees of `docs/raft.md`, evaluated on what has happened in a run.
+ * The disk-loss guarantees of `docs/guides/raft.md`, evaluated on what has happened in a run.
  *
  * - Safety holds however many disks are lost. Only the last log is spared, because the run would be over.
  *   Unless the run `losesQuorum`, at most a minority of the nodes is without its disk at a time.

@@ -13,7 +13,7 @@ interface Leadership {
 }
 
 /**
- * The row for two voters in the table of `docs/raft.md`: which node must heal the other one. It follows the
+ * The row for two voters in the table of `docs/guides/raft.md`: which node must heal the other one. It follows the
  * nodes' commits, votes and changes, and never asks them whether they believe that they can.
  */
 export class LastLeaders {

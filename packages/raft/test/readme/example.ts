@@ -15,7 +15,7 @@ export interface CounterModule {
 
 /** The counter, as the manual has it. */
 function counterText(): string {
-  const manual = readFileSync(new URL('../../../../docs/raft.md', import.meta.url), 'utf8')
+  const manual = readFileSync(new URL('../../../../docs/guides/raft.md', import.meta.url), 'utf8')
   const blocks = [...manual.matchAll(/```ts\n([\s\S]*?)```/g)].map(([, code]) => code ?? '')
   const found = blocks.find((code) => code.includes('class Counter'))
   if (found === undefined) throw new Error('the manual has no counter')

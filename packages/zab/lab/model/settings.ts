@@ -11,7 +11,7 @@ export const work: GeneratedWork = {
   unusualShare: 0.3,
 }
 
-/** The faults that `docs/zab.md` guarantees to tolerate. Swapped disks and forged messages are not among them. */
+/** The faults that `docs/reference/zab.md` guarantees to tolerate. Swapped disks and forged messages are not among them. */
 export const faults: FaultProfile = {
   everyMs: 150,
   kinds: { ...defaultFaultWeights, throttle: 1, 'lose-disk': 1, 'crash-in-snapshot': 1 },

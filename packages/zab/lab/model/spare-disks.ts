@@ -26,7 +26,7 @@ export function losableDisks(ensemble: Ensemble): readonly NodeId[] {
 }
 
 /**
- * Whether `docs/zab.md` promises that an ensemble survives the loss of these disks: a majority of the voters
+ * Whether `docs/reference/zab.md` promises that an ensemble survives the loss of these disks: a majority of the voters
  * keep theirs. A server that is serving again after an earlier loss has resynchronized, so in time every disk
  * may be replaced.
  */

@@ -12,7 +12,9 @@ describe('a ticket service beside a ZooKeeper group', () => {
   test.each(labCases(tickets, { runs: 30 }))('$name', ({ run }) => run(), 120_000)
 
   test('is the example in the manual', () => {
-    expect(read('../../../../docs/composition.md')).toContain(read('../../example/tickets.ts'))
+    expect(read('../../../../docs/guides/composition.md')).toContain(
+      read('../../example/tickets.ts'),
+    )
   })
 
   test("finds a flaw of the broadcast by its own checker, without the group's invariants", async () => {

@@ -1,4 +1,4 @@
-/** What each store does under `checksServer: true`. `docs/ids.md` summarizes this. */
+/** What each store does under `checksServer: true`. `docs/reference/ids.md` summarizes this. */
 
 const tables = [
   'DatabaseSequence',

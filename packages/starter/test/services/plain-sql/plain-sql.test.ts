@@ -1,6 +1,6 @@
 /**
  * A business method leaves the same rows as plain SQL, or is refused with nothing changed. The differences that this
- * test allows are those of the starter's table in docs/limits.md.
+ * test allows are those of the starter's table in docs/reference/limits.md.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { sqlFailureOf } from '@lockstep/drivers'

@@ -1,4 +1,4 @@
-/** Features that are right alone must be right together. The table in `docs/orms.md` says which ones work together. */
+/** Features that are right alone must be right together. The table in `docs/guides/orms.md` says which ones work together. */
 import { inspect } from 'node:util'
 import { type SqlDriver, sqlDriver } from '@lockstep/drivers'
 import { hasServer } from '@lockstep/servers'

@@ -71,7 +71,7 @@ export const draws: fc.Arbitrary<Draw> = fc
 
 /** The modes that work, by `access: context`. */
 function tableOfManual(): ReadonlyMap<string, readonly string[]> {
-  const page = readFileSync(join(import.meta.dirname, '../../../../../docs/orms.md'), 'utf8')
+  const page = readFileSync(join(import.meta.dirname, '../../../../../docs/guides/orms.md'), 'utf8')
   const [table = ''] = /^\| statements go through .*?(?=\n\n)/ms.exec(page) ?? []
   const [[, ...columns] = [], , ...rows] = table
     .replace(/\[(.*?)\]\(.*?\)|`/g, '$1')

@@ -58,7 +58,10 @@ function launchChild(role: Role, { output }: Files): ServerProcess {
 
 /** Has the configuration of the manual. If it `repeats`, it also resends a request whose replica died in the middle. */
 function nginxOf(files: Files, [own, ...replicas]: readonly number[], repeats: boolean) {
-  const page = join(import.meta.dirname, '../../../../../docs/transactions-across-services.md')
+  const page = join(
+    import.meta.dirname,
+    '../../../../../docs/guides/transactions-across-services.md',
+  )
   const [, manual = ''] = /```nginx\n(.*?)```/s.exec(readFileSync(page, 'utf8')) ?? []
   const site = manual
     .replace(/server [\d.]+:\d+/g, () => `server 127.0.0.1:${replicas.pop()}`)
