@@ -14,6 +14,7 @@ import {
   words,
 } from './layout.ts'
 import { escaped, html, inlineHtml, linkedCode, type Resolve } from './markdown.ts'
+import { forwardingPages } from './moved.ts'
 
 /** A package with the modules of its entry points, by specifier. */
 export interface DocumentedPackage extends Package {
@@ -30,8 +31,8 @@ export function pageOf(specifier: string): string {
 }
 
 /**
- * All pages by path: an index in each language, one page for each guide, and one for each entry point. In a folder of
- * the playground, each page links to its sections.
+ * All pages by path: an index in each language, one page for each guide and each entry point, and those that lead on from
+ * old addresses. In a folder of the playground, each page links to its sections.
  */
 export function pagesOf(
   packages: readonly DocumentedPackage[],
@@ -41,6 +42,7 @@ export function pagesOf(
   const pages = new Map<string, Content>([
     ['index.html', indexPage(packages, guides, 'en')],
     ['index.zh.html', indexPage(packages, guides, 'zh')],
+    ...forwardingPages(),
   ])
   for (const { page, title, html: body } of guides) {
     pages.set(page, { title, body, chineseReadme: chineseReadmeOf(subjectOf(body), guides) })

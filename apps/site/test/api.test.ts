@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, posix } from 'node:path'
 import { parseSync } from 'vite'
 import { describe, expect, test } from 'vitest'
 import { addressOf } from '../src/addresses.ts'
@@ -32,17 +32,20 @@ function withoutExample(declarations: readonly Declaration[]): string[] {
     .map(({ name, file, line }) => `${name} at ${file}:${line}`)
 }
 
+/** Whether an address from the site root names a page, or an anchor of one. */
+function exists(address: string, all: ReadonlyMap<string, string>): boolean {
+  const [page = '', id] = address.split('#')
+  return all.get(page)?.includes(id === undefined ? '' : `id="${id}"`) ?? false
+}
+
 /** Links of a page whose target does not exist. */
 function broken(path: string, all: ReadonlyMap<string, string>): string[] {
   return [...(all.get(path) ?? '').matchAll(/href="([^"]+)"/g)]
     .map(([, href = '']) => href)
     .filter((href) => {
       if (/^(?:\w+:)/.test(href) || href.endsWith('style.css')) return false
-      const [page = '', id] = decodeURI(href)
-        .replace(/\?lang=\w+$/, '')
-        .split('#')
-      const target = all.get(page === '' ? path : join(path, '..', page))
-      return target === undefined || (id !== undefined && !target.includes(`id="${id}"`))
+      const link = decodeURI(href).replace(/\?lang=\w+$/, '')
+      return !exists(link.startsWith('#') ? path + link : posix.join(path, '..', link), all)
     })
 }
 
@@ -158,6 +161,36 @@ test('no page shows a deprecated or internal export, member or entry point', () 
 
 test('every link leads somewhere', () => {
   expect([...pages.keys()].flatMap((path) => broken(path, pages))).toEqual([])
+})
+
+describe('the addresses of earlier releases', () => {
+  test('all exist, if only as a link to the new place', () => {
+    const released = readFileSync(join(import.meta.dirname, 'released-addresses.txt'), 'utf8')
+    const addresses = released.match(/.+/g) ?? []
+    expect(addresses).toContain('guides/docs/installing.zh.html')
+    expect(
+      addresses.filter((address) => !exists(address, pages)),
+      'add the new place to apps/site/src/moved-addresses.ts',
+    ).toEqual([])
+  })
+
+  test.for([
+    ['live.html', 'behind-a-proxy', 'proxy.html'],
+    ['upgrading-0.2.0.html', 'servers', 'upgrading-old-releases.html#servers-from-020'],
+  ])('lead from %s#%s to %s', ([page, anchor, to]) => {
+    expect(pages.get(`guides/docs/${page}`)).toContain(`id="${anchor}"><a href="${to}">`)
+  })
+})
+
+test('no page has an anchor twice', () => {
+  const repeated = [...pages]
+    .filter(([path]) => path.startsWith('guides/docs/'))
+    .flatMap(([path, html]) =>
+      (html.match(/(?<= id=")[^"]+/g) ?? [])
+        .filter((id, at, all) => all.indexOf(id) < at)
+        .map((id) => `${path}#${id}`),
+    )
+  expect(repeated).toEqual([])
 })
 
 describe('a planted mistake is found:', () => {

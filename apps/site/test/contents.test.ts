@@ -22,17 +22,17 @@ test('the manual has four parts, and each page of the first is in both languages
   expect(start?.filter(({ page }) => page.endsWith('.zh.html'))).toHaveLength(5)
 })
 
-test('the contents list each page once, apart from the upgrades that `upgrading.md` leads to', () => {
-  const inManual = (page: string) => /^guides\/docs\/(?!upgrading-)[^.]+\.html$/.test(page)
+test('the contents list each page once', () => {
+  const inManual = (page: string) => /^guides\/docs\/[^.]+\.html$/.test(page)
   const listed = [contentsPage, ...linksIn('en').map(({ page }) => page)]
   const existing = guides.map(({ page }) => page)
   expect(listed.filter(inManual).toSorted()).toEqual(existing.filter(inManual).toSorted())
 })
 
 test.for(partsOf(guides, 'en'))('the folder of $title has the pages of that part', (part) => {
-  const inFolder = documentsOf(root)
-    .filter((path) => path.startsWith(`docs/${part.title.toLowerCase()}/`))
-    .filter((path) => !path.includes('/upgrading-'))
+  const inFolder = documentsOf(root).filter((path) =>
+    path.startsWith(`docs/${part.title.toLowerCase()}/`),
+  )
   const listed = part.groups.flatMap(({ links }) => links.map(({ page }) => page))
   expect(listed.filter((page) => page.startsWith('guides/docs/')).toSorted()).toEqual(
     inFolder.map(addressOf).toSorted(),
@@ -56,10 +56,6 @@ test('no two documents have the same address', () => {
 test('the sidebar unfolds only the part of the open page', () => {
   const open = pages.get('guides/docs/race.html')?.match(/(?<=<details open><summary>)\w+/g)
   expect(open).toEqual(['Reference'])
-})
-
-test('the address of a moved section leads to its new page', () => {
-  expect(pages.get('guides/docs/live.html')).toContain('id="behind-a-proxy"><a href="proxy.html">')
 })
 
 describe('a Chinese reader', () => {

@@ -1,0 +1,101 @@
+/** Where released pages and sections are now. All addresses are paths from the site's folder `guides`. */
+
+const oldReleases = 'docs/upgrading-old-releases.html'
+
+/** The new address of each page that no longer exists. */
+export const movedPages: Readonly<Record<string, string>> = {
+  'docs/upgrading-0.1.0-2026-12-25.html': `${oldReleases}#from-010-of-25-december`,
+  'docs/upgrading-0.1.0-2026-12-27.html': `${oldReleases}#from-010-of-27-december`,
+  'docs/upgrading-0.2.0.html': `${oldReleases}#from-020`,
+}
+
+/** For each page, the new address of each anchor that it no longer has. */
+export const movedSections: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  'ARCHITECTURE.html': {
+    concepts: 'ARCHITECTURE.html#glossary',
+    packages: 'docs/workspaces.html',
+    'races-in-a-users-service': 'packages/race/ARCHITECTURE.html',
+    'the-areas': 'ARCHITECTURE.html#the-products',
+    'the-grader': 'apps/grader/ARCHITECTURE.html',
+    'the-live-host': 'packages/host/ARCHITECTURE.html',
+    'the-page': 'apps/playground/ARCHITECTURE.html#the-page',
+    'the-session-protocol': 'apps/playground/ARCHITECTURE.html#the-session-protocol',
+    'the-simulator': 'packages/sim/ARCHITECTURE.html',
+  },
+  'README.html': {
+    'what-else-it-does': 'docs/README.html#guides',
+  },
+  'README.zh.html': {
+    更多功能: 'docs/README.zh.html#指南',
+  },
+  'docs/campaigns.html': {
+    limits: 'docs/limits.html#campaigns',
+  },
+  'docs/command-line.html': {
+    'races-in-your-own-service': 'docs/race-your-service.html',
+  },
+  'docs/live.html': {
+    'behind-a-proxy': 'docs/proxy.html',
+  },
+  'docs/live.zh.html': {
+    使用反向代理: 'docs/proxy.zh.html',
+  },
+  'docs/playground.html': {
+    classes: 'docs/teaching.html',
+  },
+  'docs/playground.zh.html': {
+    课堂教学: 'docs/teaching.zh.html',
+  },
+  'docs/race.html': {
+    'from-a-test': 'docs/race-your-service.html#from-a-test',
+    recipes: 'docs/race-your-service.html#recipes',
+  },
+  'docs/race.zh.html': {
+    在测试中使用: 'docs/race-your-service.zh.html#在测试中使用',
+    常用配置: 'docs/race-your-service.zh.html#常用配置',
+  },
+  'docs/sagas.html': {
+    limits: 'docs/limits.html#durable-sagas',
+  },
+  'docs/saved-runs.html': {
+    limits: 'docs/limits.html#saved-runs',
+  },
+  'docs/saved-runs.zh.html': {
+    限制: 'docs/limits.zh.html#保存的运行',
+  },
+  'docs/transactions-across-services.html': {
+    limits: 'docs/limits.html#transactions-across-services',
+  },
+  'docs/upgrading-0.1.0-2026-12-25.html': {
+    'upgrading-from-010-of-25-december-2026-or-earlier': `${oldReleases}#from-010-of-25-december`,
+    'all-packages-and-the-command-line': `${oldReleases}#all-packages-and-the-command-line-from-25-december`,
+    'the-framework-and-patterns': `${oldReleases}#the-framework-and-patterns-from-25-december`,
+    'raft-and-zab': `${oldReleases}#raft-and-zab-from-25-december`,
+    'ids-and-locks': `${oldReleases}#ids-and-locks-from-25-december`,
+    transactions: `${oldReleases}#transactions-from-25-december`,
+    'from-010-of-25-december': `${oldReleases}#from-010-of-25-december`,
+    'from-010-of-1-december': `${oldReleases}#from-010-of-1-december`,
+  },
+  'docs/upgrading-0.1.0-2026-12-27.html': {
+    'upgrading-from-010-of-27-december-2026': `${oldReleases}#from-010-of-27-december`,
+    servers: `${oldReleases}#servers-from-27-december`,
+    'checkers-and-labs': `${oldReleases}#checkers-and-labs-from-27-december`,
+    'the-framework-and-patterns': `${oldReleases}#the-framework-and-patterns-from-27-december`,
+    'ids-and-locks': `${oldReleases}#ids-and-locks-from-27-december`,
+    transactions: `${oldReleases}#transactions-from-27-december`,
+  },
+  'docs/upgrading-0.2.0.html': {
+    'upgrading-from-020': `${oldReleases}#from-020`,
+    servers: `${oldReleases}#servers-from-020`,
+    'transactions-locks-and-ids': `${oldReleases}#transactions-locks-and-ids-from-020`,
+    'the-framework': `${oldReleases}#the-framework-from-020`,
+    'labs-and-the-command-line': `${oldReleases}#labs-and-the-command-line-from-020`,
+  },
+  'docs/zookeeper.html': {
+    behaviour: 'docs/zookeeper-differences.html#behaviour',
+    'differences-from-zookeeper-39': 'docs/zookeeper-differences.html',
+    'how-this-is-tested': 'docs/zookeeper-differences.html#how-this-is-tested',
+    limits: 'docs/zookeeper-differences.html#limits',
+    missing: 'docs/zookeeper-differences.html#missing',
+  },
+}
