@@ -34,6 +34,16 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
   'docs/command-line.html': {
     'races-in-your-own-service': 'docs/race-your-service.html',
   },
+  'docs/experiments.html': {
+    'behaves-like': 'docs/presets.html',
+    'in-a-scenario-file': 'docs/scenarios.html',
+    'your-own-lab': 'docs/scenarios.html#your-own-lab',
+  },
+  'docs/experiments.zh.html': {
+    行为参照: 'docs/presets.zh.html',
+    场景文件: 'docs/scenarios.zh.html',
+    你自己的协议: 'docs/scenarios.zh.html#你自己的协议',
+  },
   'docs/live.html': {
     'behind-a-proxy': 'docs/proxy.html',
   },
@@ -41,9 +51,13 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     使用反向代理: 'docs/proxy.zh.html',
   },
   'docs/playground.html': {
+    'a-guide-of-your-own': 'docs/own-guide.html',
+    lab: 'docs/lab.html',
     classes: 'docs/teaching.html',
   },
   'docs/playground.zh.html': {
+    编写自己的讲解: 'docs/own-guide.zh.html',
+    实验室: 'docs/lab.zh.html',
     课堂教学: 'docs/teaching.zh.html',
   },
   'docs/race.html': {
