@@ -54,7 +54,7 @@ describe.skipIf(!hasServer('mariadb') || !hasServer('redis'))('on MariaDB or MyS
       requests: both('enqueue'),
       invariant: 'select count(*) = 0 from orders where is_done = 0',
       says: [
-        /^(.) queued a job in step \d+, before its commit\. [^.]* see \1's write of step \d+\.$/m,
+        /^- (.) queued a job in step \d+, before its commit\. [^.]* see \1's write of step \d+\.$/m,
       ],
     },
   ])(
