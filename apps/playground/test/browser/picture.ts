@@ -2,11 +2,10 @@
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { builtPage, startServer } from '../../src/server/server.ts'
+import { recordAnimation } from './animation.ts'
 import { Playground } from './browser.ts'
-import { laptop } from './frame.ts'
-import { choose, goLive, open, openTool, traceHash, verdict } from './lab.ts'
+import { choose, open, openTool, traceHash, verdict } from './lab.ts'
 import { showStep } from './show-step.ts'
-import { drawLine } from './stage.ts'
 
 type Language = 'en' | 'zh'
 
@@ -37,21 +36,6 @@ const pictures: Readonly<Record<string, (page: Page, lang: Language) => Promise<
     await page.locator('[data-testid=differences] [data-row=changes]').waitFor()
     await page.waitForTimeout(workMs)
   },
-  async cluster(page, lang) {
-    await page.setViewportSize(laptop)
-    const before = await openLab(page, lang)
-    await page.getByRole('radio', { name: '5', exact: true }).click()
-    await traceHash(page, before)
-    await page.getByTestId('setup').click()
-    await goLive(page)
-    const leader = page.locator('[data-node][data-role=leader][data-status=up]')
-    await leader.waitFor()
-    await page.waitForTimeout(workMs)
-    const old = (await leader.getAttribute('data-node')) ?? ''
-    await drawLine(page, old)
-    await page.waitForTimeout(workMs)
-    await page.locator('[data-node][data-role=follower]').last().click()
-  },
 }
 
 /** Opens a new experiment with its form, and returns its trace hash. */
@@ -61,18 +45,35 @@ async function openLab(page: Page, lang: Language): Promise<string> {
   return traceHash(page)
 }
 
+/** The README's, with five nodes, so that a majority is left after a kill and a partition. */
+async function animate(page: Page, lang: Language, path: string): Promise<void> {
+  await page.clock.install()
+  const before = await openLab(page, lang)
+  await page.getByRole('radio', { name: '5', exact: true }).click()
+  await traceHash(page, before)
+  await page.getByTestId('setup').click()
+  await recordAnimation(page, path)
+}
+
+async function capture(name: string, page: Page, lang: Language): Promise<void> {
+  const stem = join(docs, `${name}${lang === 'zh' ? '.zh' : ''}`)
+  const reach = pictures[name]
+  if (reach === undefined) return animate(page, lang, `${stem}.gif`)
+  await reach(page, lang)
+  await page.screenshot({ path: `${stem}.png` })
+}
+
 const names = process.argv.slice(2)
-for (const [name, reach] of Object.entries(pictures)) {
+for (const name of [...Object.keys(pictures), 'cluster']) {
   if (names.length > 0 && !names.includes(name)) continue
   for (const lang of ['en', 'zh'] as const) {
-    // The page shows the server's settings, so they are those of `lockstep play`. A live run ends with its server.
+    // The page shows the server's settings, so they are those of `lockstep play`.
     const server = await startServer({ host: '127.0.0.1', port: 0, page: builtPage, live: true })
     const playground = await Playground.on(server)
     try {
       const { page } = await playground.open(`?lang=${lang}`)
       page.setDefaultTimeout(120_000)
-      await reach(page, lang)
-      await page.screenshot({ path: join(docs, `${name}${lang === 'zh' ? '.zh' : ''}.png`) })
+      await capture(name, page, lang)
     } finally {
       await playground.end()
     }

@@ -34,8 +34,26 @@ export async function more(
   for (const name of ['More…', ...items]) await page.getByRole('menuitem', { name }).click()
 }
 
-/** Drags a line between a participant and the one that is farthest from it, and returns those on its side. */
+export interface Point {
+  readonly x: number
+  readonly y: number
+}
+
+/** Drags `lineBeside` a participant, and returns those on its side. */
 export async function drawLine(page: Page, id: string): Promise<readonly string[]> {
+  const { from, to, side } = await lineBeside(page, id)
+  await page.mouse.move(from.x, from.y)
+  await page.mouse.down()
+  await page.mouse.move(to.x, to.y, { steps: 4 })
+  await page.mouse.up()
+  return side
+}
+
+/** A line between a participant and the one that is farthest from it, with those on its side. */
+export async function lineBeside(
+  page: Page,
+  id: string,
+): Promise<{ readonly from: Point; readonly to: Point; readonly side: readonly string[] }> {
   await participant(page, id).waitFor()
   const centres = await page
     .getByTestId('lab-picture')
@@ -58,11 +76,8 @@ export async function drawLine(page: Page, id: string): Promise<readonly string[
   const [dx, dy] = [far.x - own.x, far.y - own.y]
   // A little short of the middle, where a participant of a symmetric picture may stand.
   const [x, y] = [own.x + 0.45 * dx, own.y + 0.45 * dy]
-  await page.mouse.move(x, y)
-  await page.mouse.down()
-  await page.mouse.move(x - dy / 4, y + dx / 4, { steps: 4 })
-  await page.mouse.up()
-  return centres.filter((one) => (one.x - x) * dx + (one.y - y) * dy < 0).map((one) => one.id)
+  const side = centres.filter((one) => (one.x - x) * dx + (one.y - y) * dy < 0)
+  return { from: { x, y }, to: { x: x - dy / 4, y: y + dx / 4 }, side: side.map((one) => one.id) }
 }
 
 /** Presses Heal at a partition's line. */
