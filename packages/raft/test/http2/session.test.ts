@@ -124,6 +124,7 @@ test('the rest of a request is dropped after its response, or after an abort', a
   await peer.send(request(1), request(3))
   streams[0]!.end(ok)
   streams[1]!.abort()
+  await peer.send()
   for (const id of [1, 3])
     await peer.send(
       frame(types.data, 0, id, Buffer.of(1)),
@@ -131,9 +132,56 @@ test('the rest of a request is dropped after its response, or after an abort', a
     )
   expect([events, peer.resets, peer.goAwayCode]).toEqual([
     ['close', 'close'],
-    [[3, codes.calm]],
+    [
+      [3, codes.calm],
+      [1, codes.none],
+    ],
     undefined,
   ])
+})
+
+describe('a response before the end of its request', () => {
+  const answering = () => connected({ onRequest: (_, stream) => stream.end(ok) })
+  const end = (id: number) => frame(types.data, endStream, id)
+
+  test('frees its stream, even if the client never ends or resets it', async () => {
+    const { peer } = await answering()
+    await peer.send(times(limits.streams, (at) => request(2 * at + 1)))
+    await peer.send(request(2 * limits.streams + 1, endStream))
+    expect(peer.frames(types.headers)).toHaveLength(limits.streams + 1)
+    expect(peer.resets.map(([, code]) => code)).toEqual(Array(limits.streams).fill(codes.none))
+  })
+
+  test('needs no reset if the request ends in the same chunk', async () => {
+    const { peer } = await answering()
+    await peer.send(Buffer.concat([request(1, endStream), request(3), end(3)]))
+    expect([peer.frames(types.headers).length, peer.resets]).toEqual([2, []])
+  })
+
+  test('makes no flood of the empty frame that was to end the request', async () => {
+    freezeTime()
+    const { peer, failures } = await answering()
+    await peer.send(
+      times(limits.emptyFrames.burst, () => frame(types.unknown, 0, 0)),
+      request(1),
+    )
+    await peer.send(end(1))
+    expect(failures).toEqual([])
+    await peer.send(end(1))
+    expect(failures).toHaveLength(1)
+  })
+})
+
+test('a write that the socket still holds is not overwritten by the next', async () => {
+  const { peer, streams } = await served()
+  await peer.send(request(1))
+  peer.stopReading()
+  for (const text of ['first', 'other']) {
+    streams[0]!.write(Buffer.from(text))
+    await peer.send()
+  }
+  peer.readAgain()
+  expect(peer.frames(types.data).map(({ payload }) => String(payload))).toEqual(['first', 'other'])
 })
 
 test('the response to HEAD has no body', async () => {

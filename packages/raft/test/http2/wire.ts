@@ -13,7 +13,15 @@ export const types = {
   unknown: 0xee,
 } as const
 export const [endStream, ack, endHeaders, padded, prioritized] = [0x1, 0x1, 0x4, 0x8, 0x20]
-export const codes = { protocol: 1, internal: 2, flowControl: 3, refused: 7, cancel: 8, calm: 11 }
+export const codes = {
+  none: 0,
+  protocol: 1,
+  internal: 2,
+  flowControl: 3,
+  refused: 7,
+  cancel: 8,
+  calm: 11,
+}
 
 export type Pairs = readonly (readonly [string, string])[]
 

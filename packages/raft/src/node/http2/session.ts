@@ -201,7 +201,8 @@ export class Session implements StreamOwner {
     demand(streamId <= this.#lastId, 'protocol', 'DATA on an idle stream')
     const frameBytes = frame.to - frame.from
     const isLast = (flags & frameFlags.endStream) !== 0
-    if (from === to && !(isLast && this.#streams.has(streamId))) this.#emptyFrames.take()
+    const endsRequest = isLast && (this.#streams.has(streamId) || this.#resetIds.has(streamId))
+    if (from === to && !endsRequest) this.#emptyFrames.take()
     // Nothing is buffered here, so the connection's window only has to stay open.
     this.#receivedBytes += frameBytes
     if (this.#receivedBytes >= limits.connectionWindowBytes / 2) {
@@ -213,7 +214,10 @@ export class Session implements StreamOwner {
 
   #deliver(streamId: number, chunk: Buffer, frameBytes: number, isLast: boolean): void {
     const stream = this.#streams.get(streamId)
-    if (stream === undefined && this.#resetIds.has(streamId)) return
+    if (stream === undefined && this.#resetIds.has(streamId)) {
+      if (isLast) this.#resetIds.delete(streamId)
+      return
+    }
     const error = stream === undefined ? 'streamClosed' : stream.receive(chunk, frameBytes, isLast)
     if (error !== undefined) this.#refuse(streamId, error)
   }
