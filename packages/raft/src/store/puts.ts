@@ -43,8 +43,11 @@ export type CommandResult = StoreValue | PutsResult
 export const putsLogVersion = 6
 /** The most puts in one entry. */
 export const putsMax = 1024
-/** What a put takes on the wire besides its key and value. */
-export const putOverheadBytes = 8
+/**
+ * What a put counts besides its key and value, which is about its memory in a decoded entry. The limits on entries
+ * do not see single puts. So those on bytes must bound how many a node keeps, applies in one step, and replays.
+ */
+export const putOverheadBytes = 128
 
 const key: Check = (value) => (value === '' ? ' must not be empty' : text(value))
 const command = oneOfTypes({ puts: { puts: listOf(record({ key, value: text }), putsMax) } })

@@ -328,6 +328,8 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     if (!this.#isWriting) return value
     this.#isWriting = false
     this.#revision++
+    // One turn may write more revisions than the history keeps.
+    if (this.#revision % (this.#limits.historyRevisions + 1) === 0) this.onCompacting?.()
     this.#compacted = Math.max(this.#compacted, this.#revision - this.#limits.historyRevisions)
     this.#history.forget(this.#compacted, forgetMax)
     return value

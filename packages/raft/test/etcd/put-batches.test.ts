@@ -94,7 +94,7 @@ test('a batch has a limited number of puts, and fits into an entry whatever its 
     all(20, () => put({ value: '好'.repeat(100) })),
     put({ value: '好'.repeat(600) }),
   ])
-  expect(sizes()).toEqual(['txn', 3, 3, 3, 3, 3, 3, 2])
+  expect(sizes()).toEqual(['txn', ...Array(10).fill(2)])
   for (const { command } of sent) expect(operationBytes(command, commandFormat)).toBeLessThan(2000)
 })
 

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { logBytesMaxOf, raftDefaults } from '../../src/core/config.ts'
 import { storeDefaults } from '../../src/store/config.ts'
 import { itemsOf, storeFormat } from '../../src/store/format.ts'
 import { applyPuts, commandFormat, putsMax } from '../../src/store/puts.ts'
@@ -40,3 +41,27 @@ test("nodes accept only well-formed puts, and the store's client none", () => {
   expect(accepts(...Array.from({ length: putsMax + 1 }, () => put))).toBe(false)
   expect(storeFormat.isCommand({ type: 'puts', puts: [put] })).toBe(false)
 })
+
+test("tiny puts fill neither a node's memory nor a follower's step", () => {
+  const puts = Array.from({ length: putsMax }, () => ({ key: 'a', value: '' }))
+  const putBytes = commandFormat.commandBytes({ type: 'puts', puts }) / putsMax
+  expect(logBytesMaxOf(raftDefaults) / putBytes).toBeLessThan(300_000)
+  expect(raftDefaults.inFlightBytesMax / putBytes).toBeLessThan(40_000)
+})
+
+test.for([0, 1, 10])(
+  'an observer can take every change of one entry from a history of %i revisions',
+  (historyRevisions) => {
+    const store = new Store({ ...storeDefaults, historyRevisions })
+    const seen = [store.revision]
+    const poll = (): void => {
+      expect(store.compacted).toBeLessThanOrEqual(seen.length + 1)
+      for (const { revision } of store.history.since(seen.length + 1)) seen.push(revision)
+    }
+    store.onCompacting = poll
+    const puts = Array.from({ length: 100 }, () => ({ key: 'a', value: '' }))
+    applyPuts(store, { type: 'puts', puts }, 1)
+    poll()
+    expect(seen).toEqual(Array.from({ length: 101 }, (_, at) => at + 1))
+  },
+)
