@@ -18,13 +18,15 @@ export const keyValueWithAppend: Model<AppendOp, KvValue, string | null> = {
   partition: { noun: 'key', of: ({ key }) => key },
   effect: (op, outcome) => (op.type === 'append' ? `append ${op.value}` : effectOf(op, outcome)),
   narrowedTo(operations) {
+    // This may be a copy with other rules, such as `{ ...keyValueWithAppend, step }`.
+    if (this.step !== keyValueWithAppend.step) return this
     const observed = new Set<string>()
     for (const { op, outcome } of operations) {
       if (op.type === 'cas' && op.from !== null) observed.add(op.from)
       if (outcome.known && outcome.value.type === 'value' && outcome.value.value !== null)
         observed.add(outcome.value.value)
     }
-    return overPrefixes(new Prefixes([...observed].sort()))
+    return overPrefixes(new Prefixes([...observed].sort()), this.init)
   },
   ...describing(
     (op: AppendOp) => (op.type === 'append' ? `append ${op.value}` : requestOf(op)),
@@ -40,10 +42,13 @@ function isDone(outcome: Outcome<KvValue>): boolean {
  * Each order of n appends gives another string, so the plain model has n! states. But strings with which no
  * observed value begins behave alike until they are overwritten. This model has one state for all of them.
  */
-function overPrefixes(prefixes: Prefixes): Model<AppendOp, KvValue, Prefix | null> {
+function overPrefixes(
+  prefixes: Prefixes,
+  init: string | null,
+): Model<AppendOp, KvValue, Prefix | null> {
   const { empty, unobserved } = prefixes
   return {
-    init: null,
+    init: init === null ? null : prefixes.extend(empty, init),
     step(state, op, outcome) {
       if (op.type === 'append')
         return isDone(outcome) ? prefixes.extend(state ?? empty, op.value) : undefined

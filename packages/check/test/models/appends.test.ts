@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { judgeLinearizable, keyValueWithAppend } from '../../src/index.ts'
-import { checkBesidePlainSearch } from '../shortcuts/plain-search.ts'
+import { checkBesidePlainSearch, type StoreModel } from '../shortcuts/plain-search.ts'
 import { type Plan, runStore, storeHistory } from '../store-histories.ts'
 
 test('merging the strings that no read begins with changes no verdict', async () => {
@@ -23,6 +23,33 @@ test('merging the strings that no read begins with changes no verdict', async ()
   )
   expect(counts.shorter).toBeGreaterThan(30)
   expect(counts.violated).toBeGreaterThan(50)
+})
+
+test.for<[string, Partial<StoreModel>]>([
+  ['an empty initial value', { init: '' }],
+  ['another initial value', { init: 'a' }],
+  [
+    'a step that appends to no missing key',
+    {
+      step: (state, op, outcome) =>
+        op.type === 'append' && state === null
+          ? undefined
+          : keyValueWithAppend.step(state, op, outcome),
+    },
+  ],
+])('a copy of the model with %s is judged by that', async ([, change]) => {
+  const histories = storeHistory({
+    types: ['get', 'append', 'put', 'delete'],
+    keys: 1,
+    clients: 2,
+    values: ['a', 'b', ''],
+    operationsMax: 5,
+  })
+  const model = { ...keyValueWithAppend, ...change }
+  await fc.assert(
+    fc.property(histories, (history) => void checkBesidePlainSearch(model, history, {})),
+    { numRuns: 200, seed: 7 },
+  )
 })
 
 const usual = { key: 0, gap: 0, ending: 'ok', staleness: 0 } as const
