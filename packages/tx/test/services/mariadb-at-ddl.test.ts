@@ -82,6 +82,17 @@ describe.skipIf(!hasServer('mariadb'))("AT's check for DDL in MariaDB", () => {
     expect(await rows('select n from stock')).toEqual([{ n: 97 }])
   })
 
+  test.each(['stock', 'shelf'])('a change of two tables notices DDL on %s', async (table) => {
+    const { at, rows } = await shop()
+    await rows('create table shelf (sku int primary key, n int) select 1 as sku, 100 as n')
+    await at.enable()
+    const both =
+      'update stock join shelf using (sku) set stock.n = stock.n - 1, shelf.n = shelf.n - 1'
+    await at.finish({ id: await promised(at, both), evidence: '' }, 'commit')
+    await rows(`create trigger own before update on ${table} for each row set new.n = new.n`)
+    await expect(promised(at, both)).rejects.toMatchObject({ code: 'cannot-undo' })
+  })
+
   test('an account that may only insert into a table can do so', async () => {
     const { name, pool, rows } = await shop()
     await rows(`create user ${name}@'127.0.0.1'`)

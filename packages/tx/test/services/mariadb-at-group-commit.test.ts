@@ -52,6 +52,27 @@ describe.skipIf(!hasServer('mariadb'))("AT's group commit in MariaDB", () => {
     expect([await rows('select * from lockstep_change'), await at.prepared('')]).toEqual([[], []])
   })
 
+  test('a branch whose marker is lost keeps its undo records, and its locks', async () => {
+    const { at, rows, commit } = await shop()
+    const id = await promised(at, take)
+    await rows('delete from lockstep_branch')
+    expect(await commit(id)).toBe('unknown')
+    expect(await rows('select branch from lockstep_change')).toEqual([{ branch: id }])
+    await expect(promised(at, take)).rejects.toMatchObject(locked)
+  })
+
+  test.each([',x', "'"])("a decided branch with %s in its ID frees no other's row", async (end) => {
+    const { at, hold, resume, commit } = await shop()
+    const id = (await promised(at, take)) + end
+    const part = await at.begin({ id, timeoutMs: 60_000 })
+    await part.session.query('delete from stock where sku = 4')
+    hold()
+    const committing = commit(id)
+    await expect(promised(at, take)).rejects.toMatchObject(locked)
+    resume()
+    expect(await committing).toBe('committed')
+  })
+
   test.each([
     take,
     'update stock set n = n - 1 where n < 100',

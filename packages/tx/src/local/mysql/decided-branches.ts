@@ -4,9 +4,12 @@
  */
 const variable = '@lockstep_decided'
 
-/** The assignment with which each statement of AT begins. A coordinator's branch IDs have no comma or quote. */
+/** The IDs that need no escaping in the list, as those of a coordinator. Any other branch keeps its locks. */
+const listable = /^[\w./-]+$/
+
+/** The assignment with which each statement of AT begins. */
 export function assignDecided(branches: readonly string[]): string {
-  return `${variable} = '${branches.join()}'`
+  return `${variable} = '${branches.filter((id) => listable.test(id)).join()}'`
 }
 
 /** A condition that the branch in a column is not listed. Under `EMPTY_STRING_IS_NULL`, an empty list may be null. */
