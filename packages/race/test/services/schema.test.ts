@@ -54,6 +54,18 @@ describe.skipIf(!hasServer('mariadb'))('schema files on MariaDB or MySQL', () =>
     expect(await load(...files)).toBe(expected)
   })
 
+  test('several statements can stand before one delimiter', async () => {
+    await load(`delimiter $$\n${app} create procedure p() begin insert into orders values (7); end$$
+      call p(); call p()$$`)
+    expect((await root.query('select id from own.orders'))[0]).toEqual([{ id: 7 }, { id: 7 }])
+  })
+
+  test('a local file is refused with a remedy', async () => {
+    await expect(load(`${app} load data local infile 'a.csv' into table orders`)).rejects.toThrow(
+      'INSERT statements',
+    )
+  })
+
   test('a BLOB keeps its bytes, as the server quotes them', async () => {
     const byte = fc.oneof(fc.nat(255), fc.constantFrom(...Buffer.from('\0\n\r\x1a\\\'";%n')))
     const blob = fc.array(byte).map((bytes) => Buffer.from(bytes))

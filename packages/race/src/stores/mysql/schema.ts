@@ -88,7 +88,8 @@ export async function loadSchema(
   address: Address,
   signal: AbortSignal,
 ): Promise<string> {
-  const client = await SqlClient.connect(address, { signal })
+  // After a `DELIMITER`, the client sends several statements at once.
+  const client = await SqlClient.connect(address, { signal, multipleStatements: true })
   try {
     const selected = [address.database]
     await runAll(statements, client, async (sql) => {
@@ -218,6 +219,8 @@ function hintOf(error: unknown, sql: string): string {
     return '. A body with semicolons needs a DELIMITER line before it.'
   if (codeOf(error) === 'ER_PARSE_ERROR' && /--[^\s\d]/.test(mask(sql)))
     return '. Within a statement, a comment needs a space after --.'
+  if (/^\s*load\s+(data|xml)\s+(\w+\s+)?local\b/i.test(mask(sql)))
+    return '. A schema cannot load local files. Write their rows as INSERT statements.'
   if (/ACCESS_DENIED/.test(codeOf(error) ?? ''))
     return ". On a given server, the schema can reach only the search's own database."
   return ''
