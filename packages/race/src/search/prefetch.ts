@@ -21,6 +21,15 @@ import type { RacePlan } from '../schedule/plan.ts'
 import type { Replica } from '../service/deployment.ts'
 import type { Trial } from './trial.ts'
 
+/** What one worker of RabbitMQ did. */
+interface Work {
+  /** Its queue's name, as a step shows it. */
+  readonly name: string
+  /** The shapes that it sent, without its answer. */
+  readonly shapes: string[]
+  acknowledgesFirst: boolean
+}
+
 /** How a worker begins when it has its consumer to itself. */
 interface Beginning {
   /** The shapes of the workers' first statements. */
@@ -45,7 +54,9 @@ export class PrefetchCheck {
   record({ steps, taken }: Pick<Trial, 'steps' | 'taken'>): void {
     const { prefetched, backlogged } = this.#harness.profile
     const all = worksIn(steps)
-    for (const queue of prefetched.union(backlogged)) {
+    // After an early acknowledgement, the broker sends the next message whatever the prefetch is.
+    const hasRoom = all.flatMap(({ name, acknowledgesFirst }) => (acknowledgesFirst ? name : []))
+    for (const queue of prefetched.union(backlogged).union(new Set(hasRoom))) {
       const works = all.filter(({ name }) => name === oneLine(queue))
       if (works.length === 0) continue
       const known = this.#works.get(queue) ?? new Map<string, readonly string[]>()
@@ -78,17 +89,19 @@ export class PrefetchCheck {
   }
 }
 
-/** For each worker of RabbitMQ: its queue's name as a step shows it, and the shapes that it sent, without its answer. */
-function worksIn(steps: readonly RaceStep[]): readonly { name: string; shapes: string[] }[] {
-  const works: { name: string; shapes: string[] }[] = []
-  const byActor = new Map<number, string[]>()
+function worksIn(steps: readonly RaceStep[]): readonly Work[] {
+  const works: Work[] = []
+  const byActor = new Map<number, Work>()
   for (const { actor, isDelivery, statement } of statementsIn(steps)) {
     const { message, shape } = statement
-    if (isDelivery) {
-      const shapes: string[] = []
-      byActor.set(actor, shapes)
-      if (message?.type === 'deliver') works.push({ name: message.name, shapes })
-    } else if (message === undefined || message.type === 'publish') byActor.get(actor)?.push(shape)
+    const work = byActor.get(actor)
+    if (isDelivery && message?.type === 'deliver') {
+      const begun = { name: message.name, shapes: [], acknowledgesFirst: false }
+      byActor.set(actor, begun)
+      works.push(begun)
+    } else if (isDelivery || work === undefined) byActor.delete(actor)
+    else if (message === undefined || message.type === 'publish') work.shapes.push(shape)
+    else if (message.type === 'ack') work.acknowledgesFirst = work.shapes.length === 0
   }
   return works
 }
