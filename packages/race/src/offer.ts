@@ -57,6 +57,8 @@ export interface Delivery {
   /** A job's `poll` has none yet. It is still held, and becomes the worker's first step. */
   readonly reply?: Reply
   readonly poll?: Command
+  /** The index of the replica that sent the poll. It is not the consumer's if another one has the job's lock. */
+  readonly replica?: number
   /** Resolves when the consumer has acknowledged it, or waits for the next. A poller never tells. */
   readonly settled: Promise<void> | undefined
   /** Where its acknowledgement arrives, if that has a connection of its own. */

@@ -11,6 +11,8 @@ export interface Command {
   readonly isBlocking: boolean
   /** Present if it takes a message from a queue in Redis. `answerEmpty` releases it, but the server never sees it. */
   readonly queueRead?: (QueueRead & { answerEmpty(): void }) | undefined
+  /** Present for an SQL statement that is not prepared. Releases it, but the server gets one that matches no row. */
+  readonly releaseAsEmpty?: (() => void) | undefined
   /** Set when it is done. A lost reply is recorded too. */
   readonly reply: Reply | undefined
   /** With `lost-reply`, the server executes it, and the connection is cut in place of the reply. Only a held command reacts. */

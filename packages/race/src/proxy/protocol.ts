@@ -8,6 +8,8 @@ export interface Request {
   readonly statement: Statement
   readonly isBlocking: boolean
   readonly queueRead?: QueueRead | undefined
+  /** A request that can be sent in its place, and whose reply has no rows and no changes. */
+  readonly emptyBytes?: Buffer | undefined
   /** Called as it goes to the server. Returns whether the server will reply. */
   begin(): boolean
 }

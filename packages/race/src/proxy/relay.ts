@@ -15,6 +15,8 @@ const unsentBytesMax = 64 * 2 ** 20
 
 interface QueuedCommand extends Command {
   readonly request: Request
+  /** What the server gets. */
+  bytes: Buffer
   state: Command['state']
   reply: Reply | undefined
   losesReply: boolean
@@ -152,9 +154,10 @@ export class Relay implements Connection {
   }
 
   #enqueue(request: Request): void {
-    const { queueRead } = request
+    const { queueRead, emptyBytes } = request
     const command: QueuedCommand = {
       request,
+      bytes: request.bytes,
       statement: request.statement,
       isBlocking: request.isBlocking,
       queueRead: queueRead && {
@@ -164,6 +167,12 @@ export class Relay implements Connection {
           command.release()
         },
       },
+      releaseAsEmpty:
+        emptyBytes &&
+        (() => {
+          if (command.state === 'held') command.bytes = emptyBytes
+          command.release()
+        }),
       connection: this,
       state: 'held',
       reply: undefined,
@@ -206,7 +215,7 @@ export class Relay implements Connection {
         this.#finish({ type: 'nil' })
         continue
       }
-      this.#server.write(head.request.bytes)
+      this.#server.write(head.bytes)
       if (!head.request.begin()) this.#finish({ type: 'ok' })
     }
   }

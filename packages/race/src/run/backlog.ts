@@ -1,16 +1,19 @@
 /** Asks a job's own query whether there is work, so that nobody has to wait for the job to find out. */
 import { jsonIn } from '../file/json.ts'
+import { nameMatcher } from '../file/matchers.ts'
 import { tokensOf } from '../proxy/sql/sql-statement.ts'
 import { words } from '../proxy/words.ts'
 import type { Statement } from '../statement.ts'
 import type { RunContext } from './run-state.ts'
-import { isTime, msOf, shiftedBy, withoutTimes } from './times.ts'
+import { isTime, msOf, shiftedBy, type Span, withoutTimes } from './times.ts'
 
 const afterCondition = words('group having window order limit for lock into ;')
 export const collectionRead: RegExp =
-  /^([LRS]POP|LMOVE|RPOPLPUSH|[LZ]RANGE|ZREVRANGE|ZPOP|SMEMBERS|HGETALL|EVAL)/
+  /^([LRS]POP|LMOVE|RPOPLPUSH|[LZ]RANGE|ZREVRANGE|ZPOP|SMEMBERS|HGETALL|KEYS|EVAL)/
 const clockCall =
   /\b(now|sysdate|(current_|utc_|local)timestamp)\b( ?\( ?\d? ?\))?|\bunix_timestamp ?\( ?\)/gi
+/** Bull and BullMQ keep a counter in the lowest 12 bits of a delayed job's score. */
+const bullScoresPerMs = 4_096
 
 /** When a poll is thought to be sent. */
 export interface PollTime {
@@ -30,6 +33,10 @@ export async function backlogOf(
     return query === undefined ? undefined : stores.count(query)
   }
   if (!collectionRead.test(poll.shape)) return undefined
+  if (poll.shape === 'KEYS') {
+    const isListed = matcherOf(poll)
+    return (await stores.contents((name) => !isListed(name))).keys.size
+  }
   const { keys } = await stores.contents((name) => !poll.reads.includes(name))
   const sentAt = Math.max(0, ...poll.text.split(' ').filter(isTime).map(msOf))
   const dueAt = (sentAt > 0 ? sentAt + time.ageMs : clock.wall()) + time.aheadMs
@@ -38,6 +45,33 @@ export async function backlogOf(
     isTime(String(value)) ? msOf(String(value)) <= dueAt : !isScript(poll)
   return [...keys.values()].flatMap((text) => Object.values(jsonIn(text) ?? {})).filter(isDue)
     .length
+}
+
+/** The tables and keys in which a poll looks for work. `KEYS` has a pattern instead. */
+export function sourcesOf({ shape, text, reads, writes }: Statement): readonly string[] {
+  return shape === 'KEYS' ? [text.slice('KEYS '.length)] : [...new Set([...reads, ...writes])]
+}
+
+/** Matches at least the keys that `KEYS` lists. */
+export function matcherOf(poll: Statement): (key: string) => boolean {
+  return nameMatcher(sourcesOf(poll).map((pattern) => pattern.replaceAll(/\?|\[.*?\]/g, '*')))
+}
+
+/** For each of these keys, how many of its members are due after `from`, and until `to`. */
+export async function delayedMembersOf(
+  names: readonly string[],
+  { from, to }: Span,
+  { deployment: { stores } }: RunContext,
+): Promise<ReadonlyMap<string, number>> {
+  if (names.length === 0) return new Map()
+  const { keys } = await stores.contents((name) => !names.includes(name))
+  const isDelayed = (score: unknown): boolean =>
+    [Number(score), Number(score) / bullScoresPerMs]
+      .map((one) => String(Math.floor(one)))
+      .some((text) => isTime(text) && msOf(text) > from && msOf(text) <= to)
+  const countOf = (name: string): number =>
+    Object.values(jsonIn(keys.get(name) ?? '') ?? {}).filter(isDelayed).length
+  return new Map(names.map((name) => [name, countOf(name)]))
 }
 
 export function hasTime({ text }: Statement): boolean {

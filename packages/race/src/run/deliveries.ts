@@ -176,14 +176,14 @@ export class Deliveries {
     const { context, log, wakeup } = this.#run
     const { profile, deployment } = context
     const [consumer] = this.#freeConsumersOf(offer)
-    const gate = consumer && this.#gates[consumer.replica]
-    if (consumer === undefined || gate === undefined) return worker.end()
+    if (consumer === undefined) return worker.end()
     // A poll that cannot wait would keep a further replica busy too.
     const canWait = profile.background.get(offer.shape)?.canWait !== false
     const isCrowded = canWait && this.#gates.every((one) => this.#loadOf(one) > 0)
-    gate.switchTo('ordering')
+    this.#gates[consumer.replica]?.switchTo('ordering')
     const delivery = await deployment.queues.deliver(consumer, keepsCopy)
-    if (delivery === undefined) return worker.end()
+    const gate = this.#gates[delivery?.replica ?? consumer.replica]
+    if (delivery === undefined || gate === undefined) return worker.end()
     this.#workers.set(consumer.identity, worker)
     if (consumer.prefetches) profile.prefetched.add(offer.queue)
     worker.replica = gate.replica

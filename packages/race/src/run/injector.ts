@@ -27,8 +27,13 @@ export class Injector {
   async expiring(): Promise<readonly string[]> {
     const { deployment, settings, profile } = this.#run.context
     const keys = await deployment.stores.expiring(settings.expireMs)
+    const locksOfJobs = this.#run.actors.flatMap(({ state, job }) =>
+      state === 'active' && job ? (profile.background.get(job.statement.shape)?.lock ?? []) : [],
+    )
+    const isLease = (key: string): boolean =>
+      profile.renewed.has(key) && !profile.isUsed(key) && !locksOfJobs.includes(key)
     return [...new Set([...keys, ...this.#persisted])]
-      .filter((key) => !settings.keep(key) && (profile.isUsed(key) || !profile.renewed.has(key)))
+      .filter((key) => !settings.keep(key) && !isLease(key))
       .sort()
   }
 

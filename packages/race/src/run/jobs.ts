@@ -5,8 +5,10 @@
 import { type Consumer, type Delivery, type Offer, rounds } from '../offer.ts'
 import type { Command } from '../proxy/connection.ts'
 import type { StatementStep } from '../result.ts'
-import { backlogOf, isScript } from './backlog.ts'
+import type { Actor } from './actor.ts'
+import { backlogOf, delayedMembersOf, isScript, matcherOf, sourcesOf } from './backlog.ts'
 import type { Gate } from './gate.ts'
+import { isInInvariant } from './late-writes.ts'
 import type { BackgroundStatement } from './profile.ts'
 import { outlineOf } from './replies.ts'
 import type { RunState } from './run-state.ts'
@@ -57,11 +59,13 @@ export class Jobs {
     for (const known of profile.background.values()) {
       const { statement, idleReply, stepPoints, isBlocking } = known
       const isJob = this.#run.jobs.includes(known)
-      const isIgnored = [...statement.reads, ...statement.writes].every(settings.ignore)
+      const isIgnored = sourcesOf(statement).every(settings.ignore)
       if (idleReply !== 'none' || stepPoints.size > 0 || isBlocking || isIgnored) continue
       if (log.steps.length > 0 && this.#versionOf(known) === 0) continue
       const now = (await this.#backlogOf(known, 0)) ?? 0
-      const isCleanup = statement.shape.startsWith('delete ')
+      const isCleanup =
+        statement.shape.startsWith('delete ') &&
+        !statement.writes.some((table) => isInInvariant(table, settings))
       const later = isCleanup ? 0 : ((await this.#backlogOf(known, horizonMs)) ?? 0) - now
       if (log.steps.length === 0) known.initialBacklog = { now, later }
       // A timer that has shown up late is measured by the last pass of serial runs.
@@ -74,7 +78,19 @@ export class Jobs {
         if (await wakeup.until(() => known.hasFoundWork, settings.settleMs)) return true
       if (isUnseen || later !== initial.later) profile.unfinished.add(statement.shape)
     }
+    await this.#noteDelayedMembers()
     return false
+  }
+
+  /** A job queue such as BullMQ looks for its delayed jobs by a script, whose reply does not tell whether there are any. */
+  async #noteDelayedMembers(): Promise<void> {
+    const { context, log } = this.#run
+    const { profile, settings, clock } = context
+    const names = [...profile.scriptedKeys.keys()].filter((key) => !settings.ignore(key))
+    const span = { from: clock.wall() + settings.settleMs, to: clock.wall() + horizonMs }
+    for (const [key, count] of await delayedMembersOf(names, span, context))
+      if (log.steps.length === 0) profile.scriptedKeys.set(key, count)
+      else if (count !== profile.scriptedKeys.get(key)) profile.unfinished.add(key)
   }
 
   async #hasWork(job: BackgroundStatement): Promise<boolean> {
@@ -87,17 +103,19 @@ export class Jobs {
 
   /** Another replica finds the same rows only while a worker has them. A job that leaves them as they are gets them only a few times. */
   #offerOf(job: BackgroundStatement): Offer | undefined {
-    const { shape, reads, writes } = job.statement
+    const { shape } = job.statement
     const latest = this.#latestOf(job)
-    const isAtWork = (gate: Gate): boolean =>
-      gate.actors.some((actor) => actor.job?.statement.shape === shape)
+    const isAtWork = (gate: Gate): boolean => workersOf(job, gate).length > 0
     const replies = this.#roundsOf(job).map(({ command }) => JSON.stringify(command.reply))
     const repeats = replies.filter((reply) => reply === replies.at(-1)).length
     if (latest.some(({ gate }) => !isAtWork(gate))) return undefined
     if (repeats > rounds.ordered + this.#run.context.settings.requests.length) return undefined
+    // Where there are other replicas, they stand in for a round that overlaps the last one.
+    const roundsAtOnceMax = job.overlaps && job.connections.size === 1 ? 2 : 1
     const consumers = this.#gates.flatMap((gate, replica): Consumer[] => {
       const isMissed = this.#missed.get(`${replica} ${shape}`) === this.#run.log.steps.length
-      if (isMissed || isAtWork(gate) || !job.connections.has(gate.replica)) return []
+      const isFull = workersOf(job, gate).length >= roundsAtOnceMax
+      if (isMissed || isFull || !job.connections.has(gate.replica)) return []
       const deliver = (): Promise<Delivery | undefined> => this.#awaitPoll(job, gate)
       const isBlocked = gate.actors.some(({ ready }) =>
         ready.some(
@@ -108,18 +126,31 @@ export class Jobs {
       )
       return [{ identity: {}, replica, state: isBlocked ? 'blocked' : 'returning', deliver }]
     })
-    const queue = [...new Set([...reads, ...writes])].join(', ')
+    const queue = sourcesOf(job.statement).join(', ')
     return { id: shape, shape, queue, round: 1, consumers, canRedeliver: false, isVisible: true }
   }
 
-  /** A poll with a time in it finds nothing if it was sent too early. Then the next one is awaited. */
-  async #awaitPoll(job: BackgroundStatement, gate: Gate): Promise<Delivery | undefined> {
+  /**
+   * A poll with a time in it finds nothing if it was sent too early. Then the next one is awaited. If the job has a lock,
+   * the replica that has taken it gets the work, and none while that one is at work.
+   */
+  async #awaitPoll(job: BackgroundStatement, chosen: Gate): Promise<Delivery | undefined> {
     const { context, wakeup, log } = this.#run
     const { shape } = job.statement
     const deadline = context.clock.elapsed() + 2 * context.settings.settleMs
+    const pollAt = ({ timers }: Gate): Command | undefined =>
+      timers.polls.find(({ statement }) => statement.shape === shape)
+    const isLockedOut = chosen.timers.watchGuard(job)
     while (context.clock.elapsed() < deadline) {
       await this.#releaseIdle()
-      const command = gate.timers.polls.find(({ statement }) => statement.shape === shape)
+      const holder = this.#gates.find((one) => one.mode === 'ordering' && pollAt(one))
+      const gate = (!pollAt(chosen) && isLockedOut() && holder) || chosen
+      const command = pollAt(gate)
+      const isAtWork = this.#gates.some((one) => workersOf(job, one).length > 0)
+      if (command === undefined && isLockedOut() && isAtWork) {
+        this.#noteLock(job)
+        break
+      }
       if (command === undefined) await wakeup.next(deadline - context.clock.elapsed())
       else if (command.connection.queue[0] !== command) break
       else if (await this.#isEarly(command, job)) {
@@ -127,12 +158,20 @@ export class Jobs {
         await this.#pass([command])
       } else {
         this.#rounds.push({ command, gate, version: this.#versionOf(job) })
-        return { statement: command.statement, poll: command, settled: undefined }
+        const replica = this.#gates.indexOf(gate)
+        return { statement: command.statement, poll: command, settled: undefined, replica }
       }
     }
-    this.#missed.set(`${this.#gates.indexOf(gate)} ${shape}`, log.steps.length)
+    this.#missed.set(`${this.#gates.indexOf(chosen)} ${shape}`, log.steps.length)
     this.#run.progressAt = context.clock.elapsed()
     return undefined
+  }
+
+  /** The schedules so far have not let it expire. */
+  #noteLock(job: BackgroundStatement): void {
+    const { profile, settings } = this.#run.context
+    if (job.lock === undefined && settings.faults.includes('expire')) profile.revise()
+    job.lock ??= job.guard?.statement.writes ?? []
   }
 
   /** A range of Redis can get an empty reply. So it is early as soon as it would miss something. */
@@ -184,19 +223,27 @@ export class Jobs {
   }
 
   /** How many steps have changed the data that a poll names. */
-  #versionOf({ statement: { store, reads, writes } }: BackgroundStatement): number {
+  #versionOf({ statement: poll }: BackgroundStatement): number {
     const { definitions } = this.#run.context.deployment.stores.footprint
-    const names = definitions.behind([...reads, ...writes])
+    const names = definitions.behind(sourcesOf(poll))
+    const isSource =
+      poll.shape === 'KEYS' ? matcherOf(poll) : (name: string) => names.includes(name)
     const steps = statementsIn(this.#run.log.steps)
     const changes = steps.filter(
       ({ statement, reply }) =>
-        statement.store === store &&
-        statement.writes.some((name) => names.includes(name)) &&
-        (store === 'redis' || (reply.type === 'changed' && reply.count > 0)),
+        statement.store === poll.store &&
+        statement.writes.some(isSource) &&
+        (poll.store === 'redis'
+          ? statement.shape !== poll.shape || reply.type !== 'nil'
+          : reply.type === 'changed' && reply.count > 0),
     )
     const isCommitted = ({ transaction }: StatementStep): boolean =>
       transaction === undefined ||
       steps.some((end) => end.transaction === transaction && end.statement.kind === 'commit')
     return changes.filter(isCommitted).length
   }
+}
+
+function workersOf({ statement }: BackgroundStatement, { actors }: Gate): readonly Actor[] {
+  return actors.filter(({ job }) => job?.statement.shape === statement.shape)
 }

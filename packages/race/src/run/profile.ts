@@ -6,6 +6,12 @@ import { Endings } from './endings.ts'
 import { ParallelPairs } from './parallel-pairs.ts'
 import { ThinkTimes } from './think-times.ts'
 
+/** A write of a timer that is done. */
+export interface TimerWrite {
+  readonly statement: Statement
+  readonly outline: string
+}
+
 /** A statement that a timer sends: a poller's also while the service is idle, and a watchdog's only during a request. */
 export interface BackgroundStatement {
   readonly source: 'poller' | 'watchdog'
@@ -20,6 +26,8 @@ export interface BackgroundStatement {
   readonly refutedPoints: Set<string>
   /** The outline of its first reply. Another one means that the poller has found work. */
   idleReply: string | undefined
+  /** Whether it has got a reply without a row, as a count never does. */
+  canBeEmpty: boolean
   isBlocking: boolean
   hasFoundWork: boolean
   /** Statements follow when it finds work, or it changes rows itself. */
@@ -30,6 +38,10 @@ export interface BackgroundStatement {
   canWait: boolean
   /** A process sends it again without waiting for the last round, as with `setInterval`. */
   overlaps: boolean
+  /** The timer's write just before it. If that takes a lock, another outline means that no poll follows. */
+  guard?: TimerWrite | undefined
+  /** What its guard writes, once that has kept a replica from polling. */
+  lock?: readonly string[]
   /** What it finds in the initial data, at once and only later. */
   initialBacklog?: { readonly now: number; readonly later: number }
 }
@@ -56,7 +68,7 @@ export class Profile {
   readonly deliveries: Set<string> = new Set()
   /** The queues without a listener in which a run has left a message. */
   readonly unconsumed: Set<string> = new Set()
-  /** The shapes of the polls for which a run has left work. */
+  /** The shapes of the polls, and the keys, in which a run has left work for a job. */
   readonly unfinished: Set<string> = new Set()
   /** The queues with a consumer that prefetches. */
   readonly prefetched: Set<string> = new Set()
@@ -66,6 +78,8 @@ export class Profile {
   readonly renewed: Set<string> = new Set()
   /** The shapes that a replica sent as it started, without those that seed data. */
   readonly ofStartup: Set<string> = new Set()
+  /** The keys that scripts named at the start, as those of a job queue do. Each has the number of its delayed members in the initial data. */
+  readonly scriptedKeys: Map<string, number> = new Map()
   /** The longest time from a response to a statement of the same request. */
   tailMs = 0
   hasParallelStatements = false
@@ -124,6 +138,7 @@ export class Profile {
       refutedPoints: new Set(),
       stepPoints: new Set(),
       idleReply: undefined,
+      canBeEmpty: false,
       isBlocking: false,
       hasFoundWork: false,
       feedsWorker: false,
@@ -192,8 +207,9 @@ export class Profile {
     return Boolean(this.#written.get(name)?.size)
   }
 
-  /** Whether a step may conflict with another request's. */
+  /** Whether a step may conflict with another request's. A job's poll does, even if it names no key. */
   isContended(shape: string): boolean {
+    if (this.background.get(shape)?.feedsWorker) return true
     const statement = this.#steps.get(shape)
     return statement?.kind !== 'read' || statement.reads.some((name) => this.isWritten(name))
   }

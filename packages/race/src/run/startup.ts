@@ -1,7 +1,7 @@
 /** A timer may run too seldom for the idle service to show it, but its first round comes with the start. */
 import type { Statement } from '../statement.ts'
 import { isSubscription } from './actor.ts'
-import { collectionRead, hasTime } from './backlog.ts'
+import { collectionRead, hasTime, isScript } from './backlog.ts'
 import { outlineOf } from './replies.ts'
 import { type RunContext, sendInTime } from './run-state.ts'
 
@@ -16,15 +16,18 @@ export async function learnFromStartup(context: RunContext): Promise<void> {
     const isSeed = reply?.type === 'changed' && reply.count > 0 && !hasTime(statement)
     if (isSeed || ofReady.has(statement.shape)) continue
     profile.ofStartup.add(statement.shape)
+    if (isScript(statement)) for (const key of statement.reads) profile.scriptedKeys.set(key, 0)
     if (outlineOf(reply) === 'none' && looksForWork(statement))
       profile.recordBackground(statement, 'poller').idleReply ??= 'none'
   }
 }
 
-/** A lookup by id fills a cache instead. */
-function looksForWork({ store, shape }: Statement): boolean {
+/** A lookup by id fills a cache instead, unless it asks what is due. */
+function looksForWork(statement: Statement): boolean {
+  const { store, shape } = statement
   if (store === 'redis') return collectionRead.test(shape)
-  return /^(select|update|delete) .*\b(where|limit) /.test(shape) && !/id (= \?|in \()/.test(shape)
+  const isLookup = /(\b|_)id (= \?|in \()/.test(shape) && !hasTime(statement)
+  return /^(select|update|delete) .*\b(where|limit) /.test(shape) && !isLookup
 }
 
 /** The request `ready` came together with the timers' first round. So it is sent once more, alone. */

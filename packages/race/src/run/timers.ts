@@ -10,7 +10,7 @@ import type { Replica } from '../service/deployment.ts'
 import type { Statement } from '../statement.ts'
 import { Actor, isThinking } from './actor.ts'
 import { writesSharedData } from './late-writes.ts'
-import type { BackgroundStatement } from './profile.ts'
+import type { BackgroundStatement, TimerWrite } from './profile.ts'
 import { outlineOf } from './replies.ts'
 import { freeWorkerIndex, type GateMode, type RunState } from './run-state.ts'
 
@@ -30,6 +30,8 @@ export class Timers {
   readonly #feeds = new Map<Actor, BackgroundStatement>()
   /** The timers' statements that were taken for steps, each with the point before it. */
   readonly #promoted = new WeakMap<Command, string>()
+  /** By shape, the latest of the pollers' writes, with the very latest at the end. */
+  readonly #writes = new Map<string, TimerWrite>()
   #deferred: Command[] = []
   #polls: readonly Command[] = []
 
@@ -50,6 +52,15 @@ export class Timers {
     return (
       known?.overlaps === false && this.polls.some(({ statement }) => statement.shape === shape)
     )
+  }
+
+  /** The returned function tells whether this process has tried to take a job's lock since this call, and was refused. */
+  watchGuard({ guard }: BackgroundStatement): () => boolean {
+    const before = guard && this.#writes.get(guard.statement.shape)
+    return () => {
+      const latest = guard && this.#writes.get(guard.statement.shape)
+      return latest !== before && latest?.outline !== guard?.outline
+    }
   }
 
   /** Nothing may wait behind a timer's statement. With an empty reply, a poll of Redis seems to have come earlier. */
@@ -135,7 +146,12 @@ export class Timers {
     const known = profile.background.get(statement.shape)
     const outline = outlineOf(reply)
     if (known?.source !== 'poller' || outline === 'error') return
+    if (statement.kind === 'write' && !this.#run.jobs.includes(known)) {
+      this.#writes.delete(statement.shape)
+      this.#writes.set(statement.shape, { statement, outline })
+    }
     known.isBlocking = isBlocking
+    known.canBeEmpty ||= (reply?.type === 'rows' || reply?.type === 'changed') && reply.count === 0
     known.idleReply ??= isBlocking ? 'none' : outline
     known.connections.set(this.#gate.replica, connection)
     if (known.idleReply !== 'none') known.isCountable = false
@@ -171,12 +187,17 @@ export class Timers {
     profile.revise()
   }
 
-  /** A request that is known to send the same shape here, or a worker that reads the rows which its poll has just claimed. */
+  /**
+   * A request that is known to send the same shape here, a worker that collects a batch, or one that reads the rows which
+   * its poll has just claimed.
+   */
   #senderOf(command: Command, known: BackgroundStatement): Actor | undefined {
     const { actors } = this.#gate
     const { reads, shape } = command.statement
     const asking = actors.find((one) => isThinking(one) && known.stepPoints.has(one.point))
     if (asking !== undefined) this.#promoted.set(command, asking.point)
+    const collector = actors.find((one) => isCollecting(one, command))
+    if (collector !== undefined) return collector
     const claimer = actors.find(
       ({ job, last, open }) =>
         open.length === 0 &&
@@ -197,9 +218,16 @@ export class Timers {
       job !== undefined && isSame(job.statement) && open.length > 0 && !isAhead
     known.canWait =
       statement.store === 'mysql' || (queueRead !== undefined && known.idleReply === 'none')
-    known.overlaps ||=
-      this.polls.some((one) => isSame(one.statement)) || this.#gate.actors.some(isAtWork)
+    const earlier = this.polls.filter((one) => isSame(one.statement))
+    const overlaps = earlier.length > 0 || this.#gate.actors.some(isAtWork)
+    if (overlaps && !known.overlaps && known.connections.size === 1)
+      this.#run.context.profile.revise()
+    known.overlaps ||= overlaps
+    known.guard = [...this.#writes.values()].at(-1) ?? known.guard
     this.#polls = [...this.polls, command]
+    // Each held poll has a connection, so they would soon leave none in the pool for the actors.
+    if (known.canBeEmpty && known.idleReply === 'none')
+      for (const poll of earlier) poll.releaseAsEmpty?.()
   }
 
   /** Takes a poll that has found work, although the search did not deliver it. */
@@ -245,4 +273,11 @@ export class Timers {
     const names = [...reads, ...writes]
     return names.length === 0 ? kind === 'read' : names.every((name) => keep(name) || ignore(name))
   }
+}
+
+/** Whether a worker pops again, although it has done nothing with the messages that it has got. */
+function isCollecting({ job, last, open }: Actor, { statement, isBlocking }: Command): boolean {
+  const { shape } = statement
+  if (isBlocking || open.length > 0 || job?.poll || job?.statement.shape !== shape) return false
+  return last === undefined || (last.statement.shape === shape && outlineOf(last.reply) === 'some')
 }

@@ -73,6 +73,11 @@ export class Search {
     return this.#violation ?? this.#badResponse ?? this.#suspect
   }
 
+  /** Whether the invariant fails without any race, while a job has yet to do its part. */
+  get #mayNeedLeftWork(): boolean {
+    return this.#calibration.failsSerially && this.#harness.profile.unfinished.size > 0
+  }
+
   get serialRuns(): Calibration['firstPass'] {
     return this.#calibration.firstPass
   }
@@ -125,7 +130,7 @@ export class Search {
       this.#searchMs = harness.clock.elapsed() - began
       await this.#assess(trial)
       if (this.#violation !== undefined || this.isOutdated || harness.isDistorted) return
-      if (this.#calibration.keepsState) return
+      if (this.#calibration.keepsState || this.#mayNeedLeftWork) return
       prefetchCheck.record(trial)
       await pruning.add(trial.hasFollowedPlan ? trial.branches : [], trial.steps)
     }
@@ -170,6 +175,10 @@ export class Search {
     if (this.isOutdated || this.#harness.isDistorted) return
     if (trial.queueFailure !== undefined)
       return this.#replaying(() => this.#confirmQueueFailure({ plan: trial.taken.plan }, trial))
+    if (trial.problem?.type === 'wrong' && this.#mayNeedLeftWork) {
+      this.#suspect ??= this.#findingOf(trial, 0, 0)
+      return
+    }
     if (trial.problem?.type === 'wrong') await this.#replaying(() => this.#confirm(trial))
     if (this.#violation !== undefined || this.isOutdated) return
     if (trial.problem?.type === 'wrong-response' || hasFailedRequest(trial))

@@ -16,6 +16,7 @@ export class Connection {
 
   /** Resolves with the result, or with an error. `execute` resolves with that and the reply. */
   send({ statement, isBlocking = false, queueRead }, execute) {
+    if (this.isClosed) return Promise.resolve(new Error('Connection lost'))
     const { promise, resolve } = Promise.withResolvers()
     const command = { statement, isBlocking, execute, resolve, connection: this, state: 'held' }
     command.release = (fault) => {
@@ -23,12 +24,15 @@ export class Connection {
       Object.assign(command, { state: 'released', fault })
       void this.#advance()
     }
-    const answerEmpty = () => {
-      if (command.state === 'held')
-        command.execute = async () => ({ result: null, reply: { type: 'nil' } })
+    const answer = (result, reply) => () => {
+      if (command.state === 'held') command.execute = async () => ({ result, reply })
       command.release()
     }
-    command.queueRead = queueRead && { ...queueRead, answerEmpty }
+    command.queueRead = queueRead && { ...queueRead, answerEmpty: answer(null, { type: 'nil' }) }
+    if (this.store === 'mysql')
+      command.releaseAsEmpty = statement.shape.startsWith('select')
+        ? answer([], { type: 'rows', count: 0, first: [] })
+        : answer(0, { type: 'changed', count: 0 })
     this.queue.push(command)
     this.#link.onCommand(command)
     return promise

@@ -96,6 +96,12 @@ describe('a request', () => {
       { invariant: 'select count(*) = 0 from handled' },
       undecided('invariant-unreached'),
     ],
+    [
+      'such an invariant that compares a response',
+      'atomic',
+      { after: ['GET /list'], invariant: "select :after <> '' and count(*) = 0 from handled" },
+      nothingFound,
+    ],
   ])('%s', async (_, route, file, expected) => {
     expect(await buy(route, file)).toMatchObject(expected)
   })

@@ -28,6 +28,8 @@ export class KeyStore {
     }
     const commands = {
       GET: () => value ?? null,
+      GETDEL: () => (this.#entries.delete(key) ? value : null),
+      KEYS: () => [...this.#entries.keys()].filter((one) => one.startsWith(key.slice(0, -1))),
       EXISTS: () => Number(value !== undefined),
       DEL: () => Number(this.#entries.delete(key)),
       INCR: () => put(String(Number(value ?? 0) + 1), Number(value ?? 0) + 1),
@@ -40,6 +42,8 @@ export class KeyStore {
       LPUSH: () => put([args[0], ...(value ?? [])], (value?.length ?? 0) + 1),
       RPOP: () => (value ? put(value.slice(0, -1), value.at(-1)) : null),
       BRPOP: () => (value ? put(value.slice(0, -1), [key, value.at(-1)]) : blocked),
+      // It stands for a job queue's script that has found no job.
+      EVAL: () => [0, 0],
       ZADD: () => put({ ...value, [args[1]]: args[0] }, 1),
       ZRANGEBYSCORE: () => Object.keys(value ?? {}).filter((one) => +value[one] <= +args[1]),
       ZREM() {

@@ -122,8 +122,8 @@ export class Servers {
     }
   }
 
-  async holds(invariant) {
-    return (await this.count(invariant)) === 1
+  async holds(invariant, [body]) {
+    return (await this.count(invariant.replaceAll(':after', `'${body}'`))) === 1
   }
 
   async count(query) {

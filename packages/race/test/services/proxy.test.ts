@@ -74,6 +74,19 @@ describe.skipIf(!hasServer('mariadb'))('the proxy of MariaDB or MySQL', () => {
     })
   })
 
+  test('a statement that is released as empty gives no row, and changes none', async () => {
+    const direct = await open(server.url)
+    await direct.query('create table outbox (id int); insert into outbox values (1)')
+    const { url } = await proxied('mysql', server.url, (one) =>
+      (one.releaseAsEmpty ?? one.release)(),
+    )
+    const db = await open(url)
+    expect((await db.query('select id from outbox for update'))[0]).toEqual([])
+    for (const text of ['update outbox set id = 2', 'DELETE FROM outbox'])
+      expect((await db.query(text))[0]).toMatchObject({ affectedRows: 0 })
+    expect((await db.execute('select id from outbox'))[0]).toEqual([{ id: 1 }])
+  })
+
   test('knows the id, the transaction and the named locks of a connection', async () => {
     const direct = await open(server.url)
     await direct.query('create table stock (a int primary key); insert into stock values (1)')

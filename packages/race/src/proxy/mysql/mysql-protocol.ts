@@ -2,9 +2,17 @@ import type { Reply } from '../../statement.ts'
 import type { ByteQueue } from '../byte-queue.ts'
 import type { Passthrough, Protocol, ReplyPart, Request } from '../protocol.ts'
 import { plainGreeting, plainResponse } from './handshake.ts'
-import { marker, type Packet, takePacket } from './packet.ts'
+import { headerBytes, marker, type Packet, takePacket } from './packet.ts'
 import type { Prompt } from './responses.ts'
 import { type Exchange, Session } from './session.ts'
+
+const queryCode = 0x03
+/** By a statement's first word, a query whose reply looks as if that statement had matched no row. */
+const emptyQueries = new Map([
+  ['select', queryOf('select 1 from dual where false')],
+  ['update', queryOf('do 0')],
+  ['delete', queryOf('do 0')],
+])
 
 /** The client/server protocol of MySQL and MariaDB. */
 export class MysqlProtocol implements Protocol {
@@ -75,7 +83,10 @@ export class MysqlProtocol implements Protocol {
       this.#inFlight = exchange
       return true
     }
-    return { type: 'request', bytes, statement: exchange.statement, isBlocking: false, begin }
+    const { statement } = exchange
+    const emptyBytes =
+      payload[0] === queryCode ? emptyQueries.get(exchange.tokens?.[0]?.word ?? '') : undefined
+    return { type: 'request', bytes, emptyBytes, statement, isBlocking: false, begin }
   }
 
   #follow({ statement, response }: Exchange, payload: Buffer): Reply | undefined {
@@ -104,4 +115,10 @@ export class MysqlProtocol implements Protocol {
     this.#phase = 'command'
     return { type: 'passthrough', bytes, event: 'login' }
   }
+}
+
+function queryOf(sql: string): Buffer {
+  const header = Buffer.alloc(headerBytes)
+  header.writeUIntLE(1 + sql.length, 0, 3)
+  return Buffer.concat([header, Buffer.of(queryCode), Buffer.from(sql)])
 }

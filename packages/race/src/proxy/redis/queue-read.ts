@@ -8,7 +8,7 @@ export interface QueueRead {
   readonly group: Buffer | undefined
   /** How long Redis would wait for a message: 0 for a poll, and at most infinity. */
   readonly waitMs: number
-  /** It reads a range, and leaves the messages where they are. */
+  /** It reads a range or lists keys, and leaves the messages where they are. */
   readonly isPeek?: true
   /** What Redis replies if there is none. It is asked when the reply is due, since a `HELLO` may be ahead. */
   readonly emptyReply: () => string
@@ -20,7 +20,7 @@ export interface RedisSession {
   readonly isResp3: () => boolean
 }
 
-const peek = /^(z(rev)?range(byscore)?|lrange|smembers)$/
+const peek = /^(z(rev)?range(byscore)?|lrange|smembers|keys)$/
 
 type Source = Pick<QueueRead, 'keys' | 'waitMs'> & { readonly group?: Buffer | undefined }
 
