@@ -83,6 +83,18 @@ describe('a relay on two replicas', () => {
     expect(await search(work, { ...one, replicas: 2, ...file })).toMatchObject(expected)
   })
 
+  test('does not take a heartbeat for its lock', async () => {
+    const heartbeat = { periodMs: 20, work: () => redis('SET', 'alive', 1) }
+    // The second replica sends many heartbeats while its poll is awaited.
+    const periodsMs = [50, 1_700]
+    const start = () => ({
+      routes: { go: store },
+      timers: [heartbeat, { periodMs: periodsMs.shift(), work: relay }],
+    })
+    const file = { ...one, replicas: 2, bound: 1 }
+    expect(await searchModel({ schema, start, file })).toMatchObject(violated)
+  })
+
   test('waits for no poll of a replica that is locked out', async () => {
     const invariant = 'select count(*) = 2 from mails'
     const result = await search(() => withKey(relay()), { invariant, bound: 1 })
@@ -97,7 +109,10 @@ test('a poll whose work cannot be counted comes again after a commit', async () 
     if (Object.values(row)[0] > 0) yield* claimingRelay()
   }
   const go = (buyer) => transaction(store(buyer))
-  expect(await search(work, { ...one, go })).toMatchObject(nothingFound)
+  expect(await search(work, { ...one, go })).toMatchObject({
+    ...nothingFound,
+    coverage: { repaired: 0 },
+  })
 })
 
 describe('a timer that does not wait for its last round', () => {
