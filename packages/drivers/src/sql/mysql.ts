@@ -147,8 +147,9 @@ function sizeOf(pool: MysqlPool): number | undefined {
   return limit === 0 ? undefined : limit
 }
 
+/** The limit overrides the `sql_select_limit` of the connection. */
 const probeSql = `select version() as version, cast(@@autocommit + 0 as char) as autocommit, concat(@@completion_type) as completion,
-    concat(@@innodb_flush_log_at_trx_commit) as \`flush\`, concat(if(@@log_bin, @@sync_binlog, 1)) as \`binlog\``
+    concat(@@innodb_flush_log_at_trx_commit) as \`flush\`, concat(if(@@log_bin, @@sync_binlog, 1)) as \`binlog\` limit 1`
 
 function probeIn({ version = null, autocommit, completion, ...settings }: TextRow): Probe {
   return {

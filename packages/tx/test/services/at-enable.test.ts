@@ -146,6 +146,16 @@ describe.skipIf(!hasServer('mariadb'))('in MariaDB', () => {
     ])
   })
 
+  test('a pool whose queries return no rows by default is enabled', async () => {
+    const pool = (await shop()).single()
+    pool.on('connection', (connection) => void connection.query('set sql_select_limit = 0'))
+    await pool.query('create table tag (id int primary key)')
+    const at = mysqlAtResource(pool)
+    await at.enable()
+    await undo(at, await promised(at, 'insert into tag values (1)'))
+    expect(await rowsOf(pool, 'select id from tag limit 1')).toEqual([])
+  })
+
   test("the pool's next user has the settings of its connection, however the work of AT ended", async () => {
     const pool = (await shop()).single()
     const own =
