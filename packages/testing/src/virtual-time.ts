@@ -44,7 +44,8 @@ export class VirtualTime implements InterruptibleClock {
     const untilMs = this.#nowMs + forMs
     await settled()
     for (;;) {
-      const [first] = [...this.#sleepers].toSorted((a, b) => a.dueMs - b.dueMs)
+      let first: Sleeper | undefined
+      for (const one of this.#sleepers) if (one.dueMs < (first?.dueMs ?? Infinity)) first = one
       if (first === undefined || first.dueMs > untilMs) break
       this.#sleepers.delete(first)
       this.#nowMs = first.dueMs
