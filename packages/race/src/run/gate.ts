@@ -83,19 +83,22 @@ export class Gate {
       this.timers.makeWayFor(command)
       this.#sort(command)
     }
-    this.#run.wakeup.notify()
+    const isStep = this.actors.some(({ open }) => open.includes(command))
+    this.#run.wakeup.notify(isStep || !this.#isTimersRead(statement))
   }
 
   onDone(command: Command): void {
     const { connection, statement } = command
     if (!connection.isInTransaction && connection.queue.length === 0)
       this.#owners.delete(connection)
-    const actor = this.actors.find(({ open }) => open.includes(command))
+    const { actors } = this
+    const actor = actors.find(({ open }) => open.includes(command))
     if (actor !== undefined) this.#complete(command, actor)
     else if (this.#run.context.profile.isUnheld(statement))
       this.activeAt = this.#run.context.clock.elapsed()
     else if (this.#mode === 'ordering') this.timers.onDone(command)
-    this.#run.wakeup.notify()
+    const hasNewWorker = this.actors.length > actors.length
+    this.#run.wakeup.notify(actor !== undefined || hasNewWorker || !this.#isTimersRead(statement))
   }
 
   onEvent({ threadId }: Connection, event: 'open' | 'login' | 'close' | 'message'): void {
@@ -104,6 +107,11 @@ export class Gate {
     if (event === 'message' && this.#mode === 'ordering' && !this.actors.some(isThinking))
       this.timers.startWorker('message')
     this.#run.wakeup.notify()
+  }
+
+  /** A busy timer must not keep the search from asking the server who waits for a lock. */
+  #isTimersRead({ kind, shape }: Statement): boolean {
+    return kind === 'read' && this.#run.context.profile.background.has(shape)
   }
 
   #sort(command: Command): void {
@@ -201,6 +209,7 @@ export class Gate {
   #complete(command: Command, actor: Actor): void {
     const { statement, reply } = command
     actor.complete(command)
+    this.timers.releaseTwinsOf(command)
     this.activeAt = actor.activeAt
     this.#run.log.complete(command, command === actor.job?.poll)
     if (isScriptMissing(command) || actor.cycles.record(statement, reply, actor.activeAt)) return

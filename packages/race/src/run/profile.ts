@@ -93,6 +93,8 @@ export class Profile {
    * number on if the next worker ran in the same process, and a plan does not say whether it did.
    */
   oldWorkers: 'polls' | 'own-number' | 'feeders-number' | undefined
+  /** The step points that only follow another statement of a timer. */
+  readonly #chainedPoints = new Set<string>()
   readonly #steps = new Map<string, Statement>()
   /** By table or key, the shapes of the steps that have read it, and that have written it. */
   readonly #read = new Map<string, Set<string>>()
@@ -163,22 +165,35 @@ export class Profile {
   }
 
   /** Takes a timer's statement for a request's step after this point, unless that is refuted. Returns whether it did. */
-  promote(shape: string, point: string): boolean {
+  promote(shape: string, point: string, followsPromoted: boolean): boolean {
     const known = this.background.get(shape)
     if (known === undefined || known.refutedPoints.has(point)) return false
     if (known.stepPoints.size === 0) this.revise()
     known.stepPoints.add(point)
+    if (followsPromoted) this.#chainedPoints.add(point)
     return true
   }
 
   /** Called when an actor goes on from a point. A request that was merely slow there has not waited for a timer's statement. */
   refute(point: string, next: string): void {
-    for (const [shape, { stepPoints, refutedPoints }] of this.background) {
-      if (shape === next || !stepPoints.delete(point)) continue
+    const refuted = [...this.background].filter(
+      ([shape, { stepPoints }]) => shape !== next && stepPoints.has(point),
+    )
+    if (refuted.length === 0) return
+    for (const [shape, { refutedPoints }] of refuted) {
       refutedPoints.add(point)
-      if (stepPoints.size === 0) this.#forgetStep(shape)
-      this.revise()
+      this.#demote(shape, point)
     }
+    // No actor may come by these again, so nothing would refute them. Those that are right are found again.
+    for (const chained of this.#chainedPoints)
+      for (const shape of this.background.keys()) this.#demote(shape, chained)
+    this.#chainedPoints.clear()
+    this.revise()
+  }
+
+  #demote(shape: string, point: string): void {
+    const stepPoints = this.background.get(shape)?.stepPoints
+    if (stepPoints?.delete(point) && stepPoints.size === 0) this.#forgetStep(shape)
   }
 
   #forgetStep(shape: string): void {

@@ -1,8 +1,9 @@
 /**
- * A timer's statement is no step, and usually passes at once. It waits in three cases:
+ * A timer's statement is no step, and usually passes at once. It waits in four cases:
  *
  * - It is the poll of a job, which the search delivers.
  * - A request may have sent it. If the request goes on without the reply, it has not.
+ * - It equals a step that is held. Either of the two may be the request's, so they pass together.
  * - Its process is paused.
  */
 import type { Command } from '../proxy/connection.ts'
@@ -28,8 +29,8 @@ export class Timers {
   readonly #gate: TimersGate
   /** The workers that were started for a poll which passed and found something. */
   readonly #feeds = new Map<Actor, BackgroundStatement>()
-  /** The timers' statements that were taken for steps, each with the point before it. */
-  readonly #promoted = new WeakMap<Command, string>()
+  /** The timers' statements that were taken for steps, each with the equal ones that wait for it. */
+  readonly #promoted = new WeakMap<Command, Command[]>()
   /** By shape, the latest of the pollers' writes, with the very latest at the end. */
   readonly #writes = new Map<string, TimerWrite>()
   #deferred: Command[] = []
@@ -82,13 +83,17 @@ export class Timers {
     known.statement = statement
     known.sentAt = context.clock.elapsed()
     known.connections.set(replica, connection)
+    const twin = actors
+      .flatMap(({ open, last }) => (open.length > 0 ? open : (last ?? [])))
+      .find((step) => this.#promoted.has(step) && step.statement.text === statement.text)
     const mayHaveSent = (actor: Actor): boolean =>
       isThinking(actor) &&
       (isSerial || (known.stepPoints.size > 0 && !context.profile.passedAlone.has(actor.point)))
     const isOnTrial = !isBlocking && !this.#isLeftOut(statement) && actors.some(mayHaveSent)
     if (jobs.includes(known) && (queueRead === undefined || queueRead.isPeek))
       this.#holdPoll(command, known)
-    else if (mode === 'paused' || isOnTrial) this.defer(command)
+    else if (twin !== undefined && twin.state !== 'done') this.#promoted.get(twin)?.push(command)
+    else if (mode === 'paused' || (isOnTrial && twin === undefined)) this.defer(command)
     else this.release(command)
     return undefined
   }
@@ -126,15 +131,18 @@ export class Timers {
     const { profile } = this.#run.context
     const command = this.#gate.mode === 'ordering' ? this.#deferred.shift() : undefined
     if (command?.state !== 'held') return undefined
-    // If it still stands after the last one, it has not waited for that.
-    const before = actor.last && this.#promoted.get(actor.last)
-    if (before !== undefined) profile.refute(before, '')
-    else if (profile.promote(command.statement.shape, actor.point)) {
-      this.#promoted.set(command, actor.point)
-      return command
-    }
-    this.release(command)
-    return undefined
+    const followsPromoted = actor.last !== undefined && this.#promoted.has(actor.last)
+    if (!profile.promote(command.statement.shape, actor.point, followsPromoted))
+      return void this.release(command)
+    const twins = this.#deferred.filter((one) => one.statement.text === command.statement.text)
+    this.#deferred = this.#deferred.filter((one) => !twins.includes(one))
+    this.#promoted.set(command, twins)
+    return command
+  }
+
+  /** Called when a step is done. */
+  releaseTwinsOf(step: Command): void {
+    for (const twin of this.#promoted.get(step)?.splice(0) ?? []) this.release(twin)
   }
 
   /** Learns from the reply to a statement that was no step. */
@@ -195,7 +203,7 @@ export class Timers {
     const { actors } = this.#gate
     const { reads, shape } = command.statement
     const asking = actors.find((one) => isThinking(one) && known.stepPoints.has(one.point))
-    if (asking !== undefined) this.#promoted.set(command, asking.point)
+    if (asking !== undefined) this.#promoted.set(command, [])
     const collector = actors.find((one) => isCollecting(one, command))
     if (collector !== undefined) return collector
     const claimer = actors.find(

@@ -23,13 +23,13 @@ export class Wakeup {
     this.#sleeper = new Sleeper(context.clock)
   }
 
-  /** How many events there have been. */
+  /** How many events there have been that may have changed what an actor waits for. */
   get count(): number {
     return this.#count
   }
 
-  notify(): void {
-    this.#count++
+  notify(mayAffectActors = true): void {
+    if (mayAffectActors) this.#count++
     this.#sleeper.notify()
   }
 

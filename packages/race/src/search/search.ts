@@ -78,6 +78,17 @@ export class Search {
     return this.#calibration.failsSerially && this.#harness.profile.unfinished.size > 0
   }
 
+  /** Whether an actor has written after the end of its run. Then a difference from the serial runs may be only that. */
+  get #comparesUnfinishedRuns(): boolean {
+    const { settings, doubts, profile } = this.#harness
+    const isActors = (shape: string): boolean =>
+      profile.wasStep(shape) && !profile.background.has(shape)
+    return (
+      settings.invariant === undefined &&
+      doubts.some(({ code, detail }) => code === 'unordered-write' && isActors(detail))
+    )
+  }
+
   get serialRuns(): Calibration['firstPass'] {
     return this.#calibration.firstPass
   }
@@ -175,7 +186,10 @@ export class Search {
     if (this.isOutdated || this.#harness.isDistorted) return
     if (trial.queueFailure !== undefined)
       return this.#replaying(() => this.#confirmQueueFailure({ plan: trial.taken.plan }, trial))
-    if (trial.problem?.type === 'wrong' && this.#mayNeedLeftWork) {
+    if (
+      trial.problem?.type === 'wrong' &&
+      (this.#mayNeedLeftWork || this.#comparesUnfinishedRuns)
+    ) {
       this.#suspect ??= this.#findingOf(trial, 0, 0)
       return
     }

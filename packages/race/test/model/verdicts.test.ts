@@ -63,6 +63,48 @@ test.each([
   expect({ ...result, doubts: result.doubts.slice(0, 1) }).toMatchObject(expected)
 })
 
+test.each([
+  {
+    what: 'a race is found, whichever of the two comes first',
+    design: { carrier: 'request', guard: 'none', scope: 'none', write: 'blind' },
+    timer: { periodMs: 10 },
+    machine: { seed: 21 },
+    verdict: 'violated',
+  },
+  {
+    what: "slow requests do not hide a job's poll",
+    design: { delay: 'sorted-set', second: 'order', write: 'blind', expires: true },
+    timer: { periodMs: 50 },
+    machine: { seed: 1_274_688_417, slowRequests: 2 },
+    verdict: 'undecided',
+  },
+  {
+    what: 'a wait for a row lock is seen',
+    design: { delay: 'message', second: 'payment', write: 'conditional', expires: true },
+    around: { filterReads: 1, prefetch: 10 },
+    timer: { periodMs: 10, overlaps: true },
+    machine: {
+      seed: 1_815_121_142,
+      thinkMs: 7,
+      slowRequests: 2,
+      stall: { party: 'servers', at: 4, ms: 4 },
+    },
+    verdict: 'nothing-found',
+  },
+  {
+    what: 'a thread that outlives its run is not accused',
+    design: { carrier: 'thread', guard: 'try-lock', scope: 'around', write: 'conditional' },
+    around: { hasInvariant: false, filterReads: 1, delayMs: 300 },
+    timer: { periodMs: 1_000 },
+    machine: { seed: 568_368 },
+    verdict: 'undecided',
+  },
+])("beside a timer with the request's own query, $what", async (row) => {
+  const bystander = { type: 'same-statement', firstMs: 0, ...row.timer }
+  const result = await expectSoundVerdict(row.design, { ...row.around, bystander }, row.machine)
+  expect(result.verdict).toBe(row.verdict)
+})
+
 test("a timeout that follows the manual's advice is cleared, also beside the key of a login", async () => {
   const design = { delay: 'message', second: 'order', write: 'conditional', expires: true }
   const shop = shopOf(design, { hasInvariant: false, hasLogin: true })
