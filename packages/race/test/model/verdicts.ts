@@ -38,14 +38,16 @@ export async function expectSoundVerdict(design, around, machine) {
   return { truth, verdict, elapsedMs }
 }
 
+function isAwaited({ carrier, delay }) {
+  return !/thread$|polled|outbox|job/.test(carrier) && !/set|table/.test(delay)
+}
+
 /** A request or a listener may take `requestTimeoutMs`. Work for which nobody waits has only `settleMs`. */
 export const stalled = fc.tuple(designs, surroundings).chain(([design, around]) => {
-  const isAwaited =
-    !/thread$|polled|outbox|job/.test(design.carrier) && !/set|table/.test(design.delay)
   const stall = fc.record({
     party: fc.constantFrom('replica 0', 'replica 1', 'service', 'servers', 'machine'),
     at: fc.integer({ min: 1, max: 200 }),
-    ms: fc.integer({ min: 1, max: isAwaited ? requestTimeoutMs - 4_000 : settleMs - 500 }),
+    ms: fc.integer({ min: 1, max: isAwaited(design) ? requestTimeoutMs - 4_000 : settleMs - 500 }),
   })
   return stall.map((one) => ({ design, around, stall: one }))
 })
@@ -54,5 +56,9 @@ export async function expectStallIsHarmless({ design, around, stall }, machine) 
   const calm = await expectSoundVerdict(design, around, { ...machine, slowRequests: 0 })
   const { verdict, elapsedMs } = await expectSoundVerdict(design, around, { ...machine, stall })
   // Time that is lost can be missing at the end.
-  if (Math.max(elapsedMs, calm.elapsedMs) < timeLimitMs) expect(verdict).toBe(calm.verdict)
+  if (Math.max(elapsedMs, calm.elapsedMs) >= timeLimitMs) return
+  // Nobody waits for a job or a thread, so nothing tells its query from a timer's copy. That may cost a doubt.
+  const isAmbiguous = around.bystander?.type === 'same-statement' && !isAwaited(design)
+  if (isAmbiguous && [verdict, calm.verdict].includes('undecided')) return
+  expect(verdict).toBe(calm.verdict)
 }
