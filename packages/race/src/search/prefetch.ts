@@ -72,8 +72,15 @@ export class PrefetchCheck {
   async run(): Promise<void> {
     const harness = this.#harness
     for (const [queue, plan] of this.#plans) {
-      const beginning = beginningOf([...(this.#works.get(queue)?.values() ?? [])])
-      if (beginning.shapes.size === 0 || harness.settings.ignore(queue)) continue
+      const works = [...(this.#works.get(queue)?.values() ?? [])]
+      if (works.flat().length === 0 || harness.settings.ignore(queue)) continue
+      // A timer's copies of a statement would be counted as further workers.
+      const own = works.map((work) => work.filter((one) => !harness.profile.background.has(one)))
+      if (own.some((work, index) => work.length === 0 && works[index]?.length !== 0)) {
+        harness.doubt('prefetched-message', queue)
+        continue
+      }
+      const beginning = beginningOf(own)
       const style = await harness.run({ plan, withheld: queue }, async (run) => {
         const offers = await harness.deployment.queues.offers()
         const consumers = offers.find((one) => one.queue === queue)?.consumers ?? []

@@ -92,6 +92,19 @@ test.each([
     verdict: 'nothing-found',
   },
   {
+    what: 'a batch listener is not taken for a plain one',
+    design: {
+      carrier: 'batch-listener',
+      guard: 'none',
+      scope: 'around',
+      write: 'conditional',
+      expires: true,
+    },
+    timer: { periodMs: 10 },
+    machine: { seed: 2_147_483_621, thinkMs: 0.2 },
+    verdict: 'undecided',
+  },
+  {
     what: 'a thread that outlives its run is not accused',
     design: { carrier: 'thread', guard: 'try-lock', scope: 'around', write: 'conditional' },
     around: { hasInvariant: false, filterReads: 1, delayMs: 300 },
