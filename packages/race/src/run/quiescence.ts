@@ -161,8 +161,9 @@ export class Quiescence {
   /** Each new ending of a request is watched for long, because only a conflict or a fault may cause work after it. */
   #firstWaitMs(actor: Actor, gate: Gate): number {
     const { settleMs, requestTimeoutMs } = this.#run.context.settings
-    if (actor.response !== undefined || actor.job?.isSettled === true) return settleMs
-    if (!actor.owesResponse || this.#mayBlock(actor, gate)) return firstSilenceMs
+    // A worker without an index has sent nothing, and may not exist.
+    if (!actor.owesResponse) return actor.index < 0 ? firstSilenceMs : settleMs
+    if (this.#mayBlock(actor, gate)) return firstSilenceMs
     return Math.max(firstSilenceMs, requestTimeoutMs - firstSilenceMs)
   }
 

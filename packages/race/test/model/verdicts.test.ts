@@ -118,6 +118,25 @@ test.each([
   expect(result.verdict).toBe(row.verdict)
 })
 
+test("a stall in a job's first round does not end its worker", async () => {
+  const design = {
+    carrier: 'unclaimed-outbox',
+    guard: 'try-lock',
+    scope: 'around',
+    write: 'conditional',
+  }
+  const around = { hasInvariant: false, filterReads: 1, job: { periodMs: 100 }, file: { bound: 0 } }
+  const machine = {
+    seed: 64_251_716,
+    thinkMs: 0.2,
+    stall: { party: 'replica 0', at: 8, ms: 1_485 },
+  }
+  expect(await searchModel(shopOf(design, around), machine)).toMatchObject({
+    verdict: 'nothing-found',
+    coverage: { background: [] },
+  })
+})
+
 test("a timeout that follows the manual's advice is cleared, also beside the key of a login", async () => {
   const design = { delay: 'message', second: 'order', write: 'conditional', expires: true }
   const shop = shopOf(design, { hasInvariant: false, hasLogin: true })
