@@ -59,7 +59,11 @@ async function doubtsOf(name, { workers = 2, isBacklogged = false } = {}) {
     clock,
     signal: new AbortController().signal,
     settings: { settleMs: 2_000, requestTimeoutMs: 15_000, ignore: () => false },
-    profile: { prefetched: new Set(['订单']), backlogged: new Set(isBacklogged ? ['订单'] : []) },
+    profile: {
+      background: new Map(),
+      prefetched: new Set(['订单']),
+      backlogged: new Set(isBacklogged ? ['订单'] : []),
+    },
     deployment: { replicas: [replica], queues: { offers } },
     run: (_, inspect) => inspect({ isServing: () => true }),
     doubt: (code) => doubts.push(code),
