@@ -132,10 +132,7 @@ test('the rest of a request is dropped after its response, or after an abort', a
     )
   expect([events, peer.resets, peer.goAwayCode]).toEqual([
     ['close', 'close'],
-    [
-      [3, codes.calm],
-      [1, codes.none],
-    ],
+    [[3, codes.calm]],
     undefined,
   ])
 })
@@ -152,10 +149,27 @@ describe('a response before the end of its request', () => {
     expect(peer.resets.map(([, code]) => code)).toEqual(Array(limits.streams).fill(codes.none))
   })
 
-  test('needs no reset if the request ends in the same chunk', async () => {
+  test('needs no reset if the request ends before the next one', async () => {
     const { peer } = await answering()
-    await peer.send(Buffer.concat([request(1, endStream), request(3), end(3)]))
+    await peer.send(request(1))
+    await peer.send(end(1), request(3, endStream))
     expect([peer.frames(types.headers).length, peer.resets]).toEqual([2, []])
+  })
+
+  test('still tells an error in a later chunk of that request', async () => {
+    const { peer } = await answering()
+    await peer.send(request(1))
+    await peer.send(request(1))
+    expect(peer.resets).toEqual([[1, codes.protocol]])
+  })
+
+  test.each(['before', 'after'])('does not hold up a drain that begins %s it', async (when) => {
+    const { peer, session, streams } = await served()
+    await peer.send(request(1))
+    if (when === 'before') session.drain()
+    streams[0]!.end(ok)
+    session.drain()
+    expect([peer.resets, peer.socket.writableEnded]).toEqual([[[1, codes.none]], true])
   })
 
   test('makes no flood of the empty frame that was to end the request', async () => {
@@ -164,6 +178,7 @@ describe('a response before the end of its request', () => {
     await peer.send(
       times(limits.emptyFrames.burst, () => frame(types.unknown, 0, 0)),
       request(1),
+      request(3, endStream),
     )
     await peer.send(end(1))
     expect(failures).toEqual([])

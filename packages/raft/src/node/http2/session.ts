@@ -61,6 +61,8 @@ export class Session implements StreamOwner {
   readonly #reader = new FrameReader()
   readonly #blocks = new HeaderBlocks()
   readonly #streams = new Map<number, ServerStream>()
+  /** The streams whose response has ended before their request. */
+  readonly #answered = new Set<number>()
   /** The last streams that this side has reset. Their frames may still be in flight (§5.1). */
   readonly #resetIds = new Set<number>()
   readonly #resets = new RateLimit(limits.resets, 'resets')
@@ -98,6 +100,7 @@ export class Session implements StreamOwner {
   /** Refuses new requests, and closes the connection once the others have ended (§6.8). */
   drain(): void {
     if (this.#state === 'ended' || this.#lastServedId !== undefined) return
+    this.#resetAnswered()
     this.#sendGoAway('none', '')
     if (this.#streams.size === 0) this.#end()
   }
@@ -106,7 +109,13 @@ export class Session implements StreamOwner {
 
   forget({ id }: ServerStream): void {
     this.#streams.delete(id)
+    this.#answered.delete(id)
     if (this.#lastServedId !== undefined && this.#streams.size === 0) this.#end()
+  }
+
+  onAnswered({ id }: ServerStream): void {
+    this.#answered.add(id)
+    if (this.#lastServedId !== undefined) this.#resetAnswered()
   }
 
   reset(streamId: number, code: ErrorName): void {
@@ -176,6 +185,7 @@ export class Session implements StreamOwner {
 
   #onRequest({ streamId, fields, endsStream }: HeaderBlock): void {
     this.#lastId = streamId
+    this.#resetAnswered()
     if (this.#lastServedId !== undefined || this.#streams.size >= limits.streams)
       return this.#refuse(streamId, 'refusedStream')
     const head = parseRequestHead(fields)
@@ -297,6 +307,14 @@ export class Session implements StreamOwner {
   #refuse(streamId: number, code: ErrorName): void {
     this.#resets.take()
     this.reset(streamId, code)
+  }
+
+  /**
+   * grpc-go drops the rest of an answered request without a reset, so its stream would count against the limit for ever
+   * (§8.1). This waits for the next request or a drain, because the errors of a reset stream can no longer be told.
+   */
+  #resetAnswered(): void {
+    for (const id of this.#answered) this.reset(id, 'none')
   }
 
   #lose(streamId: number): void {

@@ -40,6 +40,8 @@ export interface StreamOwner {
   readonly sender: Sender
   /** Both sides have ended. */
   forget(stream: ServerStream): void
+  /** The response has ended before the request. */
+  onAnswered(stream: ServerStream): void
   reset(streamId: number, code: ErrorName): void
 }
 
@@ -205,16 +207,8 @@ export class ServerStream implements Stream, WaitingStream {
     if (this.#trailers === undefined) sender.sendData(this.id, nothing, true)
     else sender.sendHeaders(this.id, this.#trailers, true)
     if (this.#hasRequestEnded) this.#owner.forget(this)
-    else process.nextTick(() => this.#stopRequest())
+    else this.#owner.onAnswered(this)
     this.#close()
-  }
-
-  /**
-   * Closes a stream whose request has not ended in the same chunk as its response (§8.1). grpc-go drops the rest of
-   * such a request without a reset, so the stream would count against the limit for ever.
-   */
-  #stopRequest(): void {
-    if (!this.#hasRequestEnded) this.#owner.reset(this.id, 'none')
   }
 
   #close(): void {
