@@ -5,7 +5,7 @@ import type { Eligibility } from '../queues/queues.ts'
 import type { RaceDoubt } from '../result.ts'
 import type { Deployment } from '../service/deployment.ts'
 import type { Contents, Snapshot } from '../stores/stores.ts'
-import { isInInvariant, isLateWrite } from './late-writes.ts'
+import { isInInvariant, isLateWrite, writesSharedData } from './late-writes.ts'
 import { absentConsumers, missingListeners, stoppedListeners } from './listeners.ts'
 import { Profile } from './profile.ts'
 import { Run, type RunOptions } from './run.ts'
@@ -38,7 +38,6 @@ export class Harness implements RunContext {
   readonly signal: AbortSignal
   readonly profile: Profile
   readonly timerWrites: TimerWrites = new TimerWrites()
-  readonly doubts: RaceDoubt[] = []
   /** Whether the replicas restart before each run. */
   isRestarting: boolean
   /** How long the steps of the latest run took. */
@@ -49,6 +48,7 @@ export class Harness implements RunContext {
   restarts = 0
   /** Called before each run, and before each restart. */
   onProgress: () => void = () => undefined
+  readonly #doubts: RaceDoubt[] = []
   readonly #endsAt: number
   readonly #searchBeganAt: number
   #setupSpan: Span = { from: 0, to: 0 }
@@ -88,10 +88,20 @@ export class Harness implements RunContext {
     )
   }
 
+  /** Without those about a timer's write that seemed to share its data only while it was mistaken for a step. */
+  get doubts(): readonly RaceDoubt[] {
+    return this.#doubts.filter(({ code, detail }) => {
+      const known = this.profile.background.get(detail)
+      if (code !== 'unordered-write' || !known?.refutedPoints.size) return true
+      const isOfJob = known.statement.writes.some((name) => this.timerWrites.ofJobs.has(name))
+      return isOfJob || writesSharedData(known.statement, this)
+    })
+  }
+
   doubt(code: RaceDoubt['code'], detail: string): void {
-    const alike = this.doubts.filter((doubt) => doubt.code === code)
+    const alike = this.#doubts.filter((doubt) => doubt.code === code)
     if (alike.length < doubtsPerCodeMax && alike.every((doubt) => doubt.detail !== detail))
-      this.doubts.push({ code, detail })
+      this.#doubts.push({ code, detail })
   }
 
   /** Learns the pollers, and saves the data as the service's own migrations left it. */

@@ -141,7 +141,7 @@ export class Jobs {
     const pollAt = ({ timers }: Gate): Command | undefined =>
       timers.polls.find(({ statement }) => statement.shape === shape)
     const isLockedOut = chosen.timers.watchGuard(job)
-    while (context.clock.elapsed() < deadline) {
+    while (context.clock.elapsed() < deadline && !context.isOutOfTime) {
       await this.#releaseIdle()
       const holder = this.#gates.find((one) => one.mode === 'ordering' && pollAt(one))
       const gate = (!pollAt(chosen) && isLockedOut() && holder) || chosen

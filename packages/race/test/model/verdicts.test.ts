@@ -137,6 +137,24 @@ test("a stall in a job's first round does not end its worker", async () => {
   })
 })
 
+test('a heartbeat that a stall makes look like a step leaves no doubt', async () => {
+  const design = { delay: 'message', second: 'order', write: 'blind', expires: true }
+  const bystander = { type: 'heartbeat', periodMs: 10, firstMs: 0, overlaps: true }
+  const around = { hasInvariant: false, hasLogin: true, prefetch: 10, filterReads: 2, bystander }
+  const stall = { party: 'servers', at: 101, ms: 9_746 }
+  const machine = { seed: 10, thinkMs: 0.2, slowRequests: 1, stall }
+  expect(await searchModel(shopOf(design, around), machine)).toMatchObject({ doubts: [] })
+})
+
+test("the wait for a job's poll ends with the time limit", async () => {
+  const design = { carrier: 'thread', guard: 'spin-lock', scope: 'around', write: 'conditional' }
+  const bystander = { type: 'same-statement', periodMs: 5_000, firstMs: 0 }
+  const machine = { seed: 2_147_483_637, thinkMs: 0.2 }
+  const { elapsedMs } = await searchModel(shopOf(design, { bystander }), machine)
+  expect(elapsedMs).toBeGreaterThanOrEqual(300_000)
+  expect(elapsedMs).toBeLessThan(301_000)
+})
+
 test("a timeout that follows the manual's advice is cleared, also beside the key of a login", async () => {
   const design = { delay: 'message', second: 'order', write: 'conditional', expires: true }
   const shop = shopOf(design, { hasInvariant: false, hasLogin: true })
