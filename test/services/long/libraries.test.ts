@@ -27,9 +27,9 @@ function settingsIn(file: string): string {
 }
 
 describe.for([
-  { manager: 'npm', add: 'install' },
-  { manager: 'pnpm', add: 'add', settings: 'pnpm-workspace.yaml' },
-  { manager: 'yarn', add: 'add', settings: '.yarnrc.yml' },
+  { manager: 'npm', add: ['install', '--prefer-offline', '--no-audit', '--no-fund'] },
+  { manager: 'pnpm', add: ['add', '--prefer-offline'], settings: 'pnpm-workspace.yaml' },
+  { manager: 'yarn', add: ['add'], settings: '.yarnrc.yml' },
 ])('with $manager', ({ manager, add, settings }) => {
   test.for(libraries)('the examples of $name do what they say', async (one) => {
     const project = new OutsideProject(join(directory.path, manager, basename(one.folder)))
@@ -45,7 +45,7 @@ describe.for([
     const ours = withDependencies(packedBy(one)).map((name) => tarballs[names.indexOf(name)])
     const others = readPages(one).matchAll(/needs `npm install ([\w@/ -]+)`/g)
     const packages = [...ours, ...Array.from(others, ([, name]) => name)]
-    await outputOf(project.path, manager, [add, ...packages], env)
+    await outputOf(project.path, manager, [...add, ...packages], env)
 
     const examples = examplesOf(one)
     for (const [place, code] of examples.entries()) {
