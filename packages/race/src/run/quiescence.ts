@@ -55,8 +55,9 @@ export class Quiescence {
         for (const command of sent) this.#run.log.markWaiting(command)
         return true
       }
+      // It backs off from the last event. Otherwise a timer could end each sleep, and the server would never be asked.
       if (count === wakeup.count)
-        await wakeup.next(Math.max(remainingMs, (this.#clock.elapsed() - began) / 8))
+        await wakeup.next(Math.max(remainingMs, (this.#clock.elapsed() - waitedAt) / 8))
       if (count !== wakeup.count) waitedAt = this.#clock.elapsed()
     }
     return false

@@ -146,6 +146,14 @@ test('a heartbeat that a stall makes look like a step leaves no doubt', async ()
   expect(await searchModel(shopOf(design, around), machine)).toMatchObject({ doubts: [] })
 })
 
+test('a wait for a row lock is seen after a stall, beside a timer that keeps writing', async () => {
+  const design = { carrier: 'thread', guard: 'row-lock', scope: 'within', write: 'blind' }
+  const bystander = { type: 'sweep', periodMs: 50, firstMs: 0, overlaps: true }
+  const around = { hasInvariant: false, hasLogin: true, bystander }
+  const machine = { seed: 15, stall: { party: 'servers', at: 94, ms: 897 } }
+  expect(await searchModel(shopOf(design, around), machine)).toMatchObject({ doubts: [] })
+})
+
 test("the wait for a job's poll ends with the time limit", async () => {
   const design = { carrier: 'thread', guard: 'spin-lock', scope: 'around', write: 'conditional' }
   const bystander = { type: 'same-statement', periodMs: 5_000, firstMs: 0 }
