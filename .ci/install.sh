@@ -79,6 +79,10 @@ install_h2spec() {
   CGO_ENABLED=0 GOBIN=$scratch/bin go -C .ci/h2spec install tool
 }
 
+install_conda_and_h2spec() {
+  install_conda && install_h2spec
+}
+
 # The programs are installed in the background, until `await_programs`.
 install_and_build() {
   if ((${#conda[@]} > 0)) && ! command -v micromamba >/dev/null; then
@@ -87,7 +91,7 @@ install_and_build() {
     exit 1
   fi
   begin debian install_debian
-  begin conda install_conda
+  begin conda install_conda_and_h2spec
   step npm ci --no-audit --no-fund
   begin extras npm run extras
   step npm run build
@@ -98,5 +102,4 @@ await_programs() {
   step await debian
   step await conda
   [ -z "$maven" ] || step install_maven
-  step install_h2spec
 }

@@ -1,7 +1,7 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 /** Short files that take minutes. */
-const longest = /\/(tarball|chaos|live-lessons|race-designs|race-shop)\.test\.ts$/
+const longest = /\/(all-in-one|chaos|live-lessons|race-designs|race-shop)\.test\.ts$/
 
 /** In a fresh clone, Vitest starts the largest files first. These would start last, and leave the other workers idle. */
 export class LongestFirst extends BaseSequencer {

@@ -2,10 +2,13 @@ import { availableParallelism } from 'node:os'
 import { configOf } from './base.ts'
 import { LongestFirst } from './longest-first.ts'
 
+/** The folders that only `.ci/full` runs. */
+export const longer = '**/services/{long,nightly}/**'
+
 /** The tests that need real servers or much time: `npm run test:services`. */
 export default configOf({
   include: ['{packages,apps}/*/test/services/**/*.test.ts', 'test/services/**/*.test.ts'],
-  exclude: ['**/services/{long,nightly}/**'],
+  exclude: [longer, 'apps/playground/test/services/listings-on-mysql.test.ts'],
   globalSetup: ['test/config/extras.ts', 'test/config/bundle.ts'],
   sequence: { sequencer: LongestFirst },
   // Concurrent tests wait for the ends of leases together.

@@ -8,6 +8,7 @@ import browser from '../config/browser.ts'
 import fast from '../config/fast.ts'
 import longMysql from '../config/long-mysql.ts'
 import long from '../config/long.ts'
+import mysql from '../config/mysql.ts'
 import nightly from '../config/nightly.ts'
 import services from '../config/services.ts'
 
@@ -97,8 +98,8 @@ test('every test file is in exactly one configuration', () => {
     const cwd = resolve(repository, root)
     return globSync(include, { cwd, exclude }).map((file) => join(cwd, file))
   }
-  const onEitherServer = new Set([long, longMysql].flatMap(filesOf))
-  const configured = [...[fast, services, nightly, browser].flatMap(filesOf), ...onEitherServer]
+  const onEitherServer = new Set([services, mysql, long, longMysql].flatMap(filesOf))
+  const configured = [...[fast, nightly, browser].flatMap(filesOf), ...onEitherServer]
   const all = globSync('{apps,packages,test,pack,extras}/**/*.{test,spec}.{ts,tsx,js}', {
     cwd: repository,
     exclude: ['**/node_modules', '**/dist'],

@@ -7,7 +7,7 @@ import { textOf } from '../../deployment.ts'
 import { entryPointsOf, libraries, published } from '../../published.ts'
 import { stepsOf } from '../../tutorial.ts'
 import { follow } from '../follow.ts'
-import { commandCases, ownNameCases } from '../installed-cases.ts'
+import { commandCases, ownNameCases } from './installed-cases.ts'
 import { OutsideProject, pack, packAllInOne } from '../outside-project.ts'
 import { installedRaceCase } from './installed-race.ts'
 

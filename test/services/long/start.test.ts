@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path'
 import { hasMaven, hasServer, temporaryDirectory } from '@lockstep/servers'
 import { afterAll, beforeAll, describe } from 'vitest'
 import { packAllInOne } from '../outside-project.ts'
-import { isGlobalInstall, startSteps, stepCases } from '../start-pages.ts'
+import { isGlobalInstall, startSteps, stepCases } from './start-pages.ts'
 
 const directory = await temporaryDirectory('lockstep-start-')
 const prefix = join(directory.path, 'global')

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { labs } from '../../src/areas.ts'
 import { drawSeldom, findChromium, Playground } from './browser.ts'
+import { worlds } from './by-hand.ts'
 import { goLive } from './lab.ts'
 import { play } from './play.ts'
 import { act, participant } from './stage.ts'
@@ -16,12 +16,8 @@ describe.skipIf(!findChromium())(
 
     afterAll(() => playground.end())
 
-    test.for(labs.map(({ name }) => name))('in the simulated lab %s', (lab) =>
-      play(playground, lab, 'simulated'),
-    )
-
     // `long/play.test.ts` has the other labs.
-    test.for(['raft', 'shop'])('in the live lab %s', (lab) => play(playground, lab, 'live'))
+    test.for(worlds)('in the %s lab raft', (world) => play(playground, 'raft', world))
 
     test('from the first page, three clicks kill a leader, and the next one follows by itself', async () => {
       const { page, errors } = await playground.open('?lang=en')

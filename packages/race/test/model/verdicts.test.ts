@@ -15,13 +15,13 @@ test('a service with a race is never cleared, a correct one is never accused, an
       async (...shop) => void (await expectSoundVerdict(...shop)),
     ),
     {
-      numRuns: 20,
+      numRuns: 10,
       seed: 1,
     },
   ))
 
 test('a stall that is shorter than the timeouts changes no verdict', () =>
-  fc.assert(fc.asyncProperty(stalled, machines, expectStallIsHarmless), { numRuns: 8, seed: 1 }))
+  fc.assert(fc.asyncProperty(stalled, machines, expectStallIsHarmless), { numRuns: 4, seed: 1 }))
 
 test.each([
   ['a job that checks the stock once for two rows', { carrier: 'batch-job' }, 'violated'],

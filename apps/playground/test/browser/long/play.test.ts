@@ -3,7 +3,7 @@ import { labs } from '../../../src/areas.ts'
 import { findChromium, Playground } from '../browser.ts'
 import { play } from '../play.ts'
 
-const others = labs.map(({ name }) => name).filter((name) => name !== 'raft' && name !== 'shop')
+const others = labs.map(({ name }) => name).filter((name) => name !== 'raft')
 
 describe.skipIf(!findChromium())(
   'the sentence and the picture tell the truth about each action',
@@ -15,6 +15,8 @@ describe.skipIf(!findChromium())(
     })
 
     afterAll(() => playground.end())
+
+    test.for(others)('in the simulated lab %s', (lab) => play(playground, lab, 'simulated'))
 
     test.for(others)('in the live lab %s', (lab) => play(playground, lab, 'live'))
   },

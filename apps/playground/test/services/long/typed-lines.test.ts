@@ -8,7 +8,7 @@ import { Visitor } from '@lockstep/testing/visitor'
 import { afterAll, beforeAll, expect, type TestContext, test, vi } from 'vitest'
 import { labNamed, labs } from '../../../src/areas.ts'
 import { startServer } from '../../../src/server/server.ts'
-import { messagesWithoutFate } from '../message-fates.ts'
+import { messagesWithoutFate } from './message-fates.ts'
 import { comparable, typedLines } from '../typed-lines.ts'
 
 const patience = { timeout: 60_000, interval: 100 }

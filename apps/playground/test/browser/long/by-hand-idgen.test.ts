@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { findChromium, Playground } from './browser.ts'
-import { User, worlds } from './by-hand.ts'
-import { goLive, open, switchTo, traceHash } from './lab.ts'
-import { more } from './stage.ts'
+import { findChromium, Playground } from '../browser.ts'
+import { User, worlds } from '../by-hand.ts'
+import { goLive, open, switchTo, traceHash } from '../lab.ts'
+import { more } from '../stage.ts'
 
 describe.skipIf(!findChromium())('a user takes IDs', () => {
   let playground: Playground

@@ -2,11 +2,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { HistoryEvent } from '@lockstep/process'
 import { createConnection } from 'mysql2/promise'
-import type { Audit } from '../../lab/model/audit.ts'
-import { judges } from '../../lab/checks/judges.ts'
-import type { ShopOp, ShopValue } from '../../lab/model/work.ts'
-import { price } from '../../src/order.ts'
-import { buy } from './shop-process.ts'
+import type { Audit } from '../../../lab/model/audit.ts'
+import { judges } from '../../../lab/checks/judges.ts'
+import type { ShopOp, ShopValue } from '../../../lab/model/work.ts'
+import { price } from '../../../src/order.ts'
+import { buy } from '../shop-process.ts'
 
 export const items = 50
 const balance = 100

@@ -1,4 +1,4 @@
-import type { Rows } from '../../src/session/protocol.ts'
+import type { Rows } from '../../../src/session/protocol.ts'
 
 /**
  * Describes the messages without a true fate: each arrival or loss that is not the only end of its own send event,

@@ -7,7 +7,7 @@ import { sqlFailureOf } from '@lockstep/drivers'
 import { hasServer, startServer } from '@lockstep/servers'
 import * as fc from 'fast-check'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { newDatabase } from '../two-services.ts'
+import { newDatabase } from '../../two-services.ts'
 import {
   type Case,
   casesOn,

@@ -1,15 +1,14 @@
-/** Two of the cells, as a user searches them. `long/race-designs.test.ts` searches them all. */
-import { temporaryDirectory } from '@lockstep/servers'
+/** Two of the cells, as a user searches them. `race-designs.test.ts` searches them all. */
+import { hasMaven, hasServer, temporaryDirectory } from '@lockstep/servers'
 import { afterAll, describe, expect, test } from 'vitest'
-import { lockstep } from '../command.ts'
-import { cellNamed } from '../race/real-verdicts.ts'
-import { canSearchDesigns } from './design-programs.ts'
+import { lockstep } from '../../command.ts'
+import { cellNamed } from '../../race/real-verdicts.ts'
 
 const directory = await temporaryDirectory('lockstep-designs-')
 afterAll(() => directory.remove())
 
-describe.skipIf(!canSearchDesigns())(
-  'the search that --design names builds the Boot project',
+describe.skipIf(!hasMaven() || !hasServer('mariadb') || !hasServer('redis'))(
+  'the search that --design names builds the Boot project, on MariaDB or MySQL',
   { timeout: 900_000 },
   () => {
     test.for([

@@ -1,9 +1,9 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { type Api, apis } from '../../src/page/browsers/apis.ts'
-import { findChromium, Playground } from './browser.ts'
-import { takeJourney } from './engines/journey.ts'
-import { serveStatic } from './static-host.ts'
+import { type Api, apis } from '../../../src/page/browsers/apis.ts'
+import { findChromium, Playground } from '../browser.ts'
+import { takeJourney } from '../engines/journey.ts'
+import { serveStatic } from '../static-host.ts'
 
 /** Of `Response.json`, only the static method is new. */
 const hasOlderNamesake = ({ owner, name }: Api): boolean =>

@@ -1,12 +1,11 @@
-/** The all-in-one tarball installs, imports and starts. `long/tarballs.test.ts` has its types, examples and single packages. */
+/** The all-in-one tarball installs, imports and starts. `tarballs.test.ts` has its types, examples and single packages. */
 import { existsSync, globSync, readFileSync } from 'node:fs'
-import { delimiter, dirname, join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { temporaryDirectory } from '@lockstep/servers'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { entryPointsOf, libraries } from '../published.ts'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { entryPointsOf, libraries } from '../../published.ts'
 import { commandCases, ownNameCases } from './installed-cases.ts'
-import { OutsideProject, packAllInOne } from './outside-project.ts'
-import { isGlobalInstall, startSteps, stepCases } from './start-pages.ts'
+import { OutsideProject, packAllInOne } from '../outside-project.ts'
 
 const directory = await temporaryDirectory('lockstep-tarball-')
 const project = new OutsideProject(join(directory.path, 'all'))
@@ -18,13 +17,6 @@ afterAll(() => directory.remove())
 
 ownNameCases(project)
 commandCases(project)
-
-// `long/start.test.ts` also runs the installs of these pages, and the other pages.
-describe.each(['start/first-lesson.md', 'start/first-experiment.md'])('%s', (name) => {
-  const steps = startSteps(name, directory.path).filter((step) => !isGlobalInstall(step))
-  const PATH = [join(project.path, 'node_modules/.bin'), process.env['PATH']].join(delimiter)
-  stepCases(steps, project.path, { PATH })
-})
 
 test.each([
   ['await import', '--input-type=module'],

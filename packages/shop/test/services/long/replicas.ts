@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events'
 import { createServer, request } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { type ShopProcess, startShop } from './shop-process.ts'
+import { type ShopProcess, startShop } from '../shop-process.ts'
 
 /** Two replicas of one service behind a load balancer. It emits each request's path, with the replica and the headers. */
 export class Replicas extends EventEmitter {

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { findChromium, Playground } from './browser.ts'
-import { User, worlds } from './by-hand.ts'
-import { open, traceHash, unfold } from './lab.ts'
-import { drawLine, heal } from './stage.ts'
+import { findChromium, Playground } from '../browser.ts'
+import { User, worlds } from '../by-hand.ts'
+import { open, traceHash, unfold } from '../lab.ts'
+import { drawLine, heal } from '../stage.ts'
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5']
 

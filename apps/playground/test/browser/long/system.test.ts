@@ -4,16 +4,16 @@ import { join } from 'node:path'
 import type { AxeResults } from 'axe-core'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { builtPage, startServer } from '../../src/server/server.ts'
-import { drawSeldom, findChromium, Playground } from './browser.ts'
-import { goLive, openTool } from './lab.ts'
-import { act, participant } from './stage.ts'
+import { builtPage, startServer } from '../../../src/server/server.ts'
+import { drawSeldom, findChromium, Playground } from '../browser.ts'
+import { goLive, openTool } from '../lab.ts'
+import { act, participant } from '../stage.ts'
 
 describe.skipIf(!findChromium())('the architecture of a composed lab', () => {
   let playground: Playground
 
   beforeAll(async () => {
-    const labFile = join(import.meta.dirname, '../composed-lab.ts')
+    const labFile = join(import.meta.dirname, '../../composed-lab.ts')
     const options = { host: '127.0.0.1', port: 0, page: builtPage, live: true, labFile }
     playground = await Playground.on(await startServer(options))
   })

@@ -1,4 +1,4 @@
-import { labNamed } from '../../src/areas.ts'
+import { labNamed } from '../../../src/areas.ts'
 
 const lock = labNamed('lock')
 const steady = {

@@ -4,9 +4,9 @@ import { globSync } from 'node:fs'
 import { basename, delimiter, dirname, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { expect, onTestFinished, test } from 'vitest'
-import { buildAt, versionText } from '../../apps/cli/src/version.ts'
-import { published } from '../published.ts'
-import { type OutsideProject } from './outside-project.ts'
+import { buildAt, versionText } from '../../../apps/cli/src/version.ts'
+import { published } from '../../published.ts'
+import { type OutsideProject } from '../outside-project.ts'
 
 /** What a project has once npm has installed all of Lockstep into it. */
 export function ownNameCases(project: OutsideProject): void {
@@ -49,7 +49,7 @@ export function commandCases(
   test('prints its version, and the commit from which it was packed', async () => {
     const expected = versionText(
       published[0]?.version ?? '',
-      buildAt(new URL('../..', import.meta.url)),
+      buildAt(new URL('../../..', import.meta.url)),
     )
     const printed = await project.run(command, '--version')
     expect(printed.replace('-dirty', '')).toBe(expected.replace('-dirty', ''))

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { findChromium, Playground } from './browser.ts'
-import { User, worlds } from './by-hand.ts'
-import { choose, open, traceHash } from './lab.ts'
+import { findChromium, Playground } from '../browser.ts'
+import { User, worlds } from '../by-hand.ts'
+import { choose, open, traceHash } from '../lab.ts'
 
 /** `commit` is the button of a TM that outlives its coordinator. Without one, the recovery decides. */
 const experiments = [

@@ -1,7 +1,7 @@
 /** Another transaction, which changes a row that no method depends on, and rolls back. */
 import { sqlDriver } from '@lockstep/drivers'
 import { mysqlAtResource, PostgresAtResource } from '@lockstep/tx'
-import { poolAt } from '../two-services.ts'
+import { poolAt } from '../../two-services.ts'
 import { unrelatedRow } from './methods.ts'
 
 export function startNeighbour(url: string) {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { findChromium, Playground } from './browser.ts'
-import { User, worlds } from './by-hand.ts'
-import { open } from './lab.ts'
+import { findChromium, Playground } from '../browser.ts'
+import { User, worlds } from '../by-hand.ts'
+import { open } from '../lab.ts'
 
 async function sellAsStaleHolder(user: User) {
   await user.switchLoad('off')

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { type Step, stepsOf } from '../tutorial.ts'
-import { follow, titleOf } from './follow.ts'
+import { type Step, stepsOf } from '../../tutorial.ts'
+import { follow, titleOf } from '../follow.ts'
 
 /** The steps of a page, by its path in `docs`, with the tarball in `folder`. The playground takes a free port, and is stopped once it serves. */
 export function startSteps(name: string, folder: string): readonly Step[] {
-  const page = readFileSync(join(import.meta.dirname, '../../docs', name), 'utf8')
+  const page = readFileSync(join(import.meta.dirname, '../../../docs', name), 'utf8')
   return stepsOf(page.replaceAll('/path/to/lockstep', folder)).map((step) =>
     step.does === 'run' && step.command === 'lockstep play'
       ? {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { findChromium, Playground } from './browser.ts'
-import { User, worlds } from './by-hand.ts'
-import { more } from './stage.ts'
+import { findChromium, Playground } from '../browser.ts'
+import { User, worlds } from '../by-hand.ts'
+import { more } from '../stage.ts'
 
 describe.skipIf(!findChromium())('ZooKeeper by hand', () => {
   let playground: Playground
