@@ -4,7 +4,6 @@ import type { Glyph } from '@lockstep/sim'
 import type { Moment } from '../playback/player.ts'
 import type { Flight } from '../run/flights.ts'
 import type { Run } from '../run/run.ts'
-import { linkKey } from '../run/states.ts'
 
 /** A message as the ring draws it. */
 export interface ShownMessage {
@@ -50,22 +49,37 @@ export function exactMessages(run: Run, moment: Moment): readonly ShownFlight[] 
  */
 export function followableMessages(run: Run, moment: Moment): readonly ShownFlight[] {
   const flights = flightsSince(run, moment, Math.max(2 * run.delay, 4 * run.flightUsAt(moment.at)))
-  const slots = new Set<string>()
-  const links = new Map<string, ShownFlight[]>()
-  for (const flight of flights) {
-    const leastUs = run.flightUsAt(flight.sentAt)
-    const slotUs = 2 ** Math.ceil(Math.log2(Math.max(1, leastUs)))
-    const link = linkKey(flight.from, flight.to)
-    const slot = `${link} ${isRoutine(flight)} ${slotUs} ${Math.floor(flight.sentAt / slotUs)}`
-    if (slots.has(slot)) continue
-    slots.add(slot)
-    links.set(link, [...(links.get(link) ?? []), ...shown(flight, moment.at, leastUs, run.delay)])
-  }
-  const chosen = [...links.values()].flatMap((all) => {
+  const chosen = byLink(flights).flatMap((link) => {
+    const all = firstOfEachSlot(run, link).flatMap((one) =>
+      shown(one, moment.at, run.flightUsAt(one.sentAt), run.delay),
+    )
     const notable = all.filter(({ flight }) => !isRoutine(flight))
     return notable.length > 0 ? notable.slice(0, perLinkMax) : all.slice(0, 1)
   })
   return [...chosen, ...queues(flights, moment)]
+}
+
+/** Each frame may group thousands of messages, so this builds no string as a key. */
+function byLink(flights: readonly Flight[]): readonly (readonly Flight[])[] {
+  const senders = new Map<NodeId, Map<NodeId, Flight[]>>()
+  for (const flight of flights) {
+    let links = senders.get(flight.from)
+    if (links === undefined) senders.set(flight.from, (links = new Map<NodeId, Flight[]>()))
+    if (!links.get(flight.to)?.push(flight)) links.set(flight.to, [flight])
+  }
+  return [...senders.values()].flatMap((links) => [...links.values()])
+}
+
+/** Routine messages have slots of their own. */
+function firstOfEachSlot(run: Run, flights: readonly Flight[]): readonly Flight[] {
+  const slots = new Set<number>()
+  return flights.filter((flight) => {
+    const slotUs = 2 ** Math.ceil(Math.log2(Math.max(1, run.flightUsAt(flight.sentAt))))
+    // Lengths are powers of two, so no two slots have the same middle.
+    const middle = (Math.floor(flight.sentAt / slotUs) + 0.5) * slotUs
+    const slot = isRoutine(flight) ? -middle : middle
+    return !slots.has(slot) && slots.add(slot)
+  })
 }
 
 function isRoutine({ glyph }: Flight): boolean {
@@ -102,13 +116,8 @@ function shown(
 
 /** The messages of a held link fly at their usual speed up to the queue. A long queue shows only its head. */
 function queues(flights: readonly Flight[], { at, row }: Moment): readonly ShownFlight[] {
-  const links = new Map<string, Flight[]>()
-  for (const flight of flights) {
-    if (flight.unheldUs === undefined || flight.endRow <= row) continue
-    const link = linkKey(flight.from, flight.to)
-    if (!links.get(link)?.push(flight)) links.set(link, [flight])
-  }
-  return [...links.values()].flatMap((queue) => {
+  const held = flights.filter(({ unheldUs, endRow }) => unheldUs !== undefined && endRow > row)
+  return byLink(held).flatMap((queue) => {
     const placeOf = (i: number): number => gateAt - queueSpacing * Math.min(i + 1, queueShownMax)
     const flownBy = ({ sentAt, unheldUs = 1 }: Flight): number => (at - sentAt) / unheldUs
     const queued = queue.filter((flight, i) => flownBy(flight) >= placeOf(i)).length
