@@ -38,7 +38,7 @@ export class Guests {
     if (this.#byVisitor.size >= guests) {
       throw refusal(
         'too-many.guests',
-        '{n} guests have acted with this link, which is the most. Ask the host for a new link.',
+        'This link has reached its limit of {n} guests. Ask the host for a new link.',
         { n: guests },
       )
     }

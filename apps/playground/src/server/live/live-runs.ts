@@ -55,7 +55,7 @@ export class LiveRuns {
     if (this.#running.length >= runsMax) {
       throw refusal(
         'too-many.runs',
-        'This server has {n} live {n?run|runs}, which is the most. End one on the first page.',
+        'This server has reached its limit of {n} live {n?run|runs}. End one on the first page.',
         { n: runsMax },
       )
     }

@@ -108,7 +108,7 @@ export class SharedRun {
   attach(viewer: Viewer): void {
     const others = [...this.#viewers].filter(({ right }) => right !== 'own')
     if (viewer.right !== 'own' && others.length >= liveLimits.viewers) {
-      throw refusal('too-many.viewers', 'This run has {n} viewers, which is the most.', {
+      throw refusal('too-many.viewers', 'This run has reached its limit of {n} viewers.', {
         n: liveLimits.viewers,
       })
     }
