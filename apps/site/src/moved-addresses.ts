@@ -44,6 +44,12 @@ export const movedSections: Readonly<Record<string, Readonly<Record<string, stri
     场景文件: 'docs/scenarios.zh.html',
     你自己的协议: 'docs/scenarios.zh.html#你自己的协议',
   },
+  'docs/figures-tools.html': {
+    'coverage-guided-search': 'docs/figures-archive.html#coverage-guided-search',
+  },
+  'docs/figures.html': {
+    'real-size': 'docs/figures-archive.html#real-size',
+  },
   'docs/live.html': {
     'behind-a-proxy': 'docs/proxy.html',
   },
