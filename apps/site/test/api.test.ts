@@ -180,6 +180,12 @@ describe('the addresses of earlier releases', () => {
   ])('lead from %s#%s to %s', ([page, anchor, to]) => {
     expect(pages.get(`guides/docs/${page}`)).toContain(`id="${anchor}"><a href="${to}">`)
   })
+
+  test('lead from a page that no longer exists to its new place, also without an anchor', () => {
+    expect(pages.get('guides/docs/upgrading-0.2.0.html')).toContain(
+      '<p><a href="upgrading-old-releases.html#from-020">',
+    )
+  })
 })
 
 test('no page has an anchor twice', () => {

@@ -1,3 +1,4 @@
+import type { Glyph } from '@lockstep/sim'
 import { expect, test } from 'vitest'
 import { Run } from '../../../src/page/run/run.ts'
 import { offsetFrom } from '../../../src/page/stage/geometry.ts'
@@ -7,6 +8,7 @@ import { exactMessages, followableMessages } from '../../../src/page/stage/messa
 import { columns, type Row } from '../rows.ts'
 
 const nodes = ['n1', 'n2']
+const heartbeat: Glyph = { shape: 'dot', epoch: 1, isQuiet: true }
 
 function shownAt(rows: readonly Row[], at: number, choose = exactMessages) {
   const run = new Run({
@@ -26,7 +28,10 @@ function shownAt(rows: readonly Row[], at: number, choose = exactMessages) {
     clients: [],
     epoch: 'epoch',
   })
-  run.append(columns(rows))
+  const glyphs = rows.flatMap(({ name }, i) =>
+    name === 'heartbeat' ? [[i, heartbeat] as const] : [],
+  )
+  run.append({ ...columns(rows), glyphs })
   return choose(run, { at, row: run.trace.rowAt(at) })
 }
 
@@ -84,4 +89,22 @@ test('of a thousand messages a second, few are shown, and each moves on slowly',
     before.map(({ flight }) => flight.sentAt),
   )
   expect(after[0]?.share).toBeGreaterThan(before[0]?.share ?? 1)
+})
+
+test('each link shows a message of its own, also if it shares an end with another', () => {
+  const links = [
+    { from: 'n1', to: 'n2' },
+    { from: 'n1', to: 'n3' },
+    { from: 'n3', to: 'n2' },
+  ]
+  const rows = links.map(({ from, to }): Row => ({ kind: 'send', node: from, peer: to, at: 0 }))
+  expect(shownAt(rows, 1000, followableMessages)).toMatchObject(links)
+})
+
+test('a heartbeat does not hide the message that follows it at once', () => {
+  const rows: readonly Row[] = [
+    { kind: 'send', node: 'n1', peer: 'n2', at: 0, name: 'heartbeat' },
+    { kind: 'send', node: 'n1', peer: 'n2', at: 1 },
+  ]
+  expect(shownAt(rows, 1000, followableMessages).map(({ flight }) => flight.sentAt)).toEqual([1])
 })
