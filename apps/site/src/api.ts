@@ -117,7 +117,7 @@ export async function writeApi(
   isInPlayground = false,
 ): Promise<number> {
   const packages = documentedPackages(root)
-  const guides = guidesOf(root, entriesOf(packages))
+  const guides = guidesOf(root, entriesOf(packages), isInPlayground)
   const pages = pagesOf(packages, guides, isInPlayground)
   const pictures = pathsIn(root, 'docs/pictures/*')
   const files: readonly (readonly [path: string, content: string | Buffer])[] = [

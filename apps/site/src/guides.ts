@@ -6,6 +6,9 @@ import { escaped } from './markdown.ts'
 import { movedNotices } from './moved.ts'
 import { pathsIn } from './paths.ts'
 
+/** Where `lockstep play` serves by default. */
+const localPlayground = 'http://127.0.0.1:8080/'
+
 /** A document of the repository as a page of the site. */
 export interface Guide {
   /** The page's path, relative to the site root. */
@@ -33,12 +36,16 @@ export function anchorOf(heading: string): string {
     .replaceAll(' ', '-')
 }
 
-/** All documents as pages. */
-export function guidesOf(root: string, findEntry: FindEntry): readonly Guide[] {
+/** All documents as pages. In a folder of the playground, their links to a local playground lead to that one. */
+export function guidesOf(
+  root: string,
+  findEntry: FindEntry,
+  isInPlayground = false,
+): readonly Guide[] {
   const documents = documentsOf(root)
   return documents.map((document) => {
     const markdown = readFileSync(join(root, document), 'utf8')
-    const marked = renderer(document, documents, findEntry)
+    const marked = renderer(document, documents, findEntry, isInPlayground)
     const sections: { heading: string; text: string }[] = []
     for (const { type, raw } of marked.lexer(markdown)) {
       const last = sections.at(-1)
@@ -57,7 +64,12 @@ export function guidesOf(root: string, findEntry: FindEntry): readonly Guide[] {
 }
 
 /** A link from an export's name to its source leads to its API entry. Other links to source files become plain text. */
-function renderer(document: string, documents: readonly string[], findEntry: FindEntry): Marked {
+function renderer(
+  document: string,
+  documents: readonly string[],
+  findEntry: FindEntry,
+  isInPlayground: boolean,
+): Marked {
   const [folder, page] = [posix.dirname(document), addressOf(document)]
   return new Marked({
     walkTokens(token) {
@@ -71,8 +83,12 @@ function renderer(document: string, documents: readonly string[], findEntry: Fin
       },
       link({ href, text: label, tokens }) {
         const [file = ''] = href.split('#')
-        if (file === '' || href.includes('://')) return false
         const text = this.parser.parseInline(tokens)
+        if (isInPlayground && href.startsWith(localPlayground)) {
+          const up = '../'.repeat(page.split('/').length)
+          return `<a href="${up}${escaped(href.slice(localPlayground.length))}">${text}</a>`
+        }
+        if (file === '' || href.includes('://')) return false
         const path = posix.join(folder, file)
         const address = documents.includes(path)
           ? addressOf(path) + href.slice(file.length)

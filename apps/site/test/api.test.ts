@@ -264,3 +264,12 @@ describe('a planted mistake is found:', () => {
     expect(broken('x.html', all)).toEqual(['y.html', '#z'])
   })
 })
+
+test('a link to the local playground leads to the playground that serves the manual', () => {
+  const link = (start: string) => `href="${start}?experiment=lock-pause&amp;lang=en"`
+  const path = 'guides/docs/first-lesson.html'
+  const served = guidesOf(root, () => undefined, true)
+  expect(served.find(({ page }) => page === path)?.html).toContain(link('../../../'))
+  expect(served.filter(({ html }) => html.includes('href="http://127.0.0.1'))).toEqual([])
+  expect(pages.get(path)).toMatch('href="http://127.0.0.1:8080/?experiment=lock-pause')
+})
