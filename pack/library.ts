@@ -19,5 +19,7 @@ const { status } = spawnSync(process.execPath, build, { cwd: root, stdio: 'inher
 if (status !== 0) process.exit(status ?? 1)
 
 const tarballs = await packLibraries(withDependencies(names), join(root, 'dist/tarballs'))
-console.log(`In your project, run this, or the same with 'pnpm add' or 'yarn add':\n`)
+console.log(`Run this in your project, unless it has the package lockstep, which includes these.
+For 'pnpm add' and 'yarn add', see 'Single packages' in docs/start/installing.md.
+`)
 console.log(installLine(tarballs))
