@@ -1,5 +1,5 @@
-import long from './long.ts'
+import long, { onlyOnMysql } from './long.ts'
 import { onMysql } from './on-mysql.ts'
 
 /** `npm run test:long-mysql`. */
-export default onMysql({ ...long, test: { ...long.test, exclude: [] } })
+export default onMysql({ ...long, test: { ...long.test, exclude: [] } }, onlyOnMysql)

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os'
 import services from './services.ts'
 
 /** These do not depend on the SQL server, so they run once, on MySQL. */
-const onlyOnMysql = [
+export const onlyOnMysql: string[] = [
   'apps/cli/test/services/long/race-{design-flag,designs,shop}.test.ts',
   'packages/shop/test/services/long/chaos.test.ts',
   'packages/race/test/services/long/{causes,cleanup,cost,first-attempt,not-connected,traps}.test.ts',

@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, matchesGlob } from 'node:path'
 import type { RunnerTask } from 'vitest'
 import { mergeConfig, type ViteUserConfig } from 'vitest/config'
 import type { Reporter } from 'vitest/node'
@@ -21,14 +21,22 @@ function chosenOf(tasks: readonly RunnerTask[]): RunnerTask[] {
  * Vitest reports a test that the pattern leaves out as skipped. This removes those from the report, so that a
  * skip still means that something was not tested.
  */
-const withoutOtherServers: Reporter = {
-  onTestModuleCollected(module) {
-    const file: { tasks: RunnerTask[] } = Reflect.get(module, 'task')
-    file.tasks = chosenOf(file.tasks)
-    if (file.tasks.length > 0) return
-    console.error(`${module.moduleId} starts 'mariadb', but no title in it names MariaDB or MySQL.`)
-    process.exitCode = 1
-  },
+function withoutOtherServers(onlyHere: readonly string[]): Reporter {
+  return {
+    onTestModuleCollected(module) {
+      const { relativeModuleId: path } = module
+      const countTests = (): number => [...module.children.allTests()].length
+      const all = countTests()
+      const file: { tasks: RunnerTask[] } = Reflect.get(module, 'task')
+      file.tasks = chosenOf(file.tasks)
+      const least = onlyHere.some((pattern) => matchesGlob(path, pattern)) ? all : 1
+      if (countTests() >= least) return
+      console.error(
+        `${least} titles in ${path} must name MariaDB or MySQL, but ${countTests()} do.`,
+      )
+      process.exitCode = 1
+    },
+  }
 }
 
 /** Without the variable, MariaDB would pass in MySQL's name. Knip loads this file too, so only a run checks it. */
@@ -39,13 +47,13 @@ const requireMysql: Reporter = {
   },
 }
 
-/** The tests of a configuration that use MariaDB, with MySQL in its place. */
-export function onMysql(config: ViteUserConfig): ViteUserConfig {
+/** The tests of a configuration that use MariaDB, with MySQL in its place. The files `onlyHere` may leave out no test. */
+export function onMysql(config: ViteUserConfig, onlyHere: readonly string[]): ViteUserConfig {
   const include = globSync(config.test?.include ?? [], { cwd: repository }).filter((file) =>
     readFileSync(join(repository, file), 'utf8').includes("'mariadb"),
   )
   return mergeConfig(
     { ...config, test: { ...config.test, include } },
-    { test: { testNamePattern: title, reporters: [requireMysql, withoutOtherServers] } },
+    { test: { testNamePattern: title, reporters: [requireMysql, withoutOtherServers(onlyHere)] } },
   )
 }

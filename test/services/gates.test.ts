@@ -1,6 +1,6 @@
 /** The scripts in `.ci` cannot pass without having tested, and every test file belongs to one of their steps. */
 import { spawnSync } from 'node:child_process'
-import { globSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { expect, test } from 'vitest'
 import { repository } from '../config/base.ts'
@@ -91,6 +91,18 @@ test.for([
   'full 1/2 2/2',
 ])('.ci/%s prints the usage', (line) => {
   expect(bash(`.ci/${line}`)).toMatchObject({ status: 2, stdout: '', stderr: /^usage: / })
+})
+
+test('a part of the gates runs each configuration', () => {
+  const parts = readFileSync(join(repository, '.ci/parts.sh'), 'utf8')
+  const run = Array.from(
+    parts.matchAll(/tally (?:env .*)?npm (?:run )?(test\S*)/g),
+    ([, name]) => name,
+  )
+  const configurations = ['slow', 'services', 'mysql', 'browser', 'long', 'long-mysql', 'nightly']
+  expect(run).toEqual(
+    expect.arrayContaining(['test', ...configurations.map((one) => `test:${one}`)]),
+  )
 })
 
 test('every test file is in exactly one configuration', () => {
