@@ -1,4 +1,4 @@
-/** Records the README's animation on the real page. The page's clock moves frame by frame, so a slow machine gives the same. */
+/** Records the README's animation on the real page. The page's clock moves frame by frame, so a slow machine drops no frame. */
 import { execFile } from 'node:child_process'
 import { mkdtempDisposable } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -80,7 +80,7 @@ export async function recordAnimation(page: Page, path: string): Promise<void> {
   const leader = page.locator('[data-node][data-role=leader][data-status=up]')
   const recovered = page
     .getByTestId('sentence')
-    .getByText(/[Rr]equests succeed|请求可以正常完成|后已恢复|请求成功/)
+    .getByText(/Requests succeed|请求可以正常完成|后已恢复/)
   await page.setViewportSize(viewport)
   await leader.waitFor()
   await page.evaluate(pointer)
