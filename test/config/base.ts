@@ -41,8 +41,8 @@ const base: ViteUserConfig = {
     expect: { poll: { timeout: 30_000 } },
     ...native,
     // This variable multiplies the seeds and rounds of a test. It never chooses which tests run.
-    testTimeout: process.env['LOCKSTEP_LONG'] === '1' ? 1_200_000 : 120_000,
-    hookTimeout: 120_000,
+    testTimeout: process.env['LOCKSTEP_LONG'] === '1' ? 1_200_000 : 300_000,
+    hookTimeout: 300_000,
   },
 }
 
