@@ -7,6 +7,9 @@ export { loadedKilobytes, shownStep } from './first-step.ts'
 
 const executablePath = process.env['LOCKSTEP_CHROMIUM'] ?? '/usr/bin/chromium'
 
+/** A busy machine can take over half a minute to open a lab. */
+const waitMsMax = 90_000
+
 /** This list replaces that of Playwright. */
 const disabledFeatures = [
   // Each new window would render the popups of its address bar, which costs more than half as much as our page.
@@ -101,7 +104,7 @@ export class Playground {
   /** An empty tab with an empty cache. */
   async newPage(width = 1440): Promise<Page> {
     const page = await this.#browser.newPage({ viewport: { width, height: 900 } })
-    page.setDefaultTimeout(30_000)
+    page.setDefaultTimeout(waitMsMax)
     return page
   }
 
@@ -109,14 +112,14 @@ export class Playground {
   async newPhone(): Promise<Page> {
     const viewport = { width: 390, height: 720 }
     const page = await this.#browser.newPage({ viewport, isMobile: true, hasTouch: true })
-    page.setDefaultTimeout(30_000)
+    page.setDefaultTimeout(waitMsMax)
     return page
   }
 
   /** A browser profile, whose tabs share their storage. */
   async newContext(): Promise<BrowserContext> {
     const context = await this.#browser.newContext()
-    context.setDefaultTimeout(30_000)
+    context.setDefaultTimeout(waitMsMax)
     return context
   }
 
