@@ -4,6 +4,7 @@ import services from './services.ts'
 /** These do not depend on the SQL server, so they run once, on MySQL. */
 export const onlyOnMysql: string[] = [
   'apps/cli/test/services/long/race-{design-flag,designs,shop}.test.ts',
+  'apps/playground/test/services/long/listings-on-mysql.test.ts',
   'packages/shop/test/services/long/chaos.test.ts',
   'packages/race/test/services/long/{causes,cleanup,cost,first-attempt,not-connected,traps}.test.ts',
 ]

@@ -48,7 +48,7 @@ const requireMysql: Reporter = {
 }
 
 /** The tests of a configuration that use MariaDB, with MySQL in its place. The files `onlyHere` may leave out no test. */
-export function onMysql(config: ViteUserConfig, onlyHere: readonly string[]): ViteUserConfig {
+export function onMysql(config: ViteUserConfig, onlyHere: readonly string[] = []): ViteUserConfig {
   const include = globSync(config.test?.include ?? [], { cwd: repository }).filter((file) =>
     readFileSync(join(repository, file), 'utf8').includes("'mariadb"),
   )

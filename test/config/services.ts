@@ -5,13 +5,10 @@ import { LongestFirst } from './longest-first.ts'
 /** The folders that only `.ci/full` runs. */
 export const longer = '**/services/{long,nightly}/**'
 
-/** These run once, on MySQL. */
-export const onlyOnMysql: string[] = ['apps/playground/test/services/listings-on-mysql.test.ts']
-
 /** The tests that need real servers or much time: `npm run test:services`. */
 export default configOf({
   include: ['{packages,apps}/*/test/services/**/*.test.ts', 'test/services/**/*.test.ts'],
-  exclude: [longer, ...onlyOnMysql],
+  exclude: [longer],
   globalSetup: ['test/config/extras.ts', 'test/config/bundle.ts'],
   sequence: { sequencer: LongestFirst },
   // Concurrent tests wait for the ends of leases together.

@@ -5,7 +5,7 @@ import { publish, sql } from './program.ts'
 import { designs, machines, shopOf, surroundings } from './shops.ts'
 import { expectSoundVerdict, expectStallIsHarmless, stalled } from './verdicts.ts'
 
-// `verdicts.slow.test.ts` has more of each.
+// `services/long/verdicts.test.ts` has more of each.
 test('a service with a race is never cleared, a correct one is never accused, and each search ends in time', () =>
   fc.assert(
     fc.asyncProperty(

@@ -133,10 +133,6 @@ export const springCases = {
   ],
 }
 
-/** The cases of `.ci/run`. The long tests have the others. */
-export const isSampled = ([name]) =>
-  name === 'a script before a stream' || name === 'a payment against a cancellation'
-
 /** Builds the service, and searches each group of cases on replicas that have its profiles. */
 export function describeSpring(groups) {
   const hasPrograms = hasMaven() && hasServer('mariadb') && hasServer('redis') && hasRabbitmq()

@@ -1,3 +1,4 @@
+import { hasServer } from '@lockstep/servers'
 import { describe, test } from 'vitest'
 import { one, two } from '../../model/habits.ts'
 import { expectAgreement } from '../agreement.ts'
@@ -54,3 +55,18 @@ describe.skipIf(!hasServers)('the model agrees with the real servers', () => {
     ],
   ])('on %s', (_, service, verdict) => expectAgreement(service, verdict))
 })
+
+// Each asks the server a job's own query.
+describe.skipIf(!hasServer('mariadb') || !hasServer('redis'))(
+  'the model agrees with MariaDB or MySQL',
+  () => {
+    test.each([
+      ['a race behind an outbox', { worker: 'outbox racy', invariant }, 'violated'],
+      [
+        'a row that is due in half an hour',
+        { worker: 'outbox racy', invariant, job: { delayMs: 1_800_000 }, bound: 0 },
+        'undecided',
+      ],
+    ])('on %s', (_, service, verdict) => expectAgreement(service, verdict))
+  },
+)
