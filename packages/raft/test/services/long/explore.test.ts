@@ -6,51 +6,47 @@ import { flawSpaces } from '../../../lab/checks/exploring/flaw-spaces.ts'
 import { raftLab, type RaftLabConfig } from '../../../lab/lab.ts'
 import { servers } from '../../../lab/model/servers.ts'
 
-const patient = { timeoutMs: 240_000 }
-const slow = { timeout: 300_000 }
+// The speed of the machine must not decide how a search ends.
+const patient = { timeoutMs: Number.POSITIVE_INFINITY }
 
 describe('a search of the correct Raft', () => {
-  test('exhausts each default search, and reaches all of its bounds', slow, async () => {
+  test('exhausts each default search, and reaches all of its bounds', async () => {
     const result = await explore(raftLab, patient)
     // A node with two stores, as around a snapshot, has an arrow function whose owner is ambiguous.
     const hidden = [expect.stringContaining('(key, slot) =>')]
     expect(result).toMatchObject({ end: 'exhausted', verdict: { is: 'holds' }, hidden })
   })
 
-  test('exhausts every way to bootstrap in two terms', slow, async () => {
+  test('exhausts every way to bootstrap in two terms', async () => {
     const bounds = { bootstraps: 2, rivalBootstraps: 4, changes: 0, lostDisks: 0 }
     const result = await explore(raftLab, { bounds, ...patient })
     expect(result).toMatchObject({ end: 'exhausted', verdict: { is: 'holds' }, hidden: [] })
   })
 
-  test(
-    'sees the same views with fingerprints as with inputs alone, in fewer states',
-    slow,
-    async () => {
-      const search = async (hide: (process: Process) => Process) => {
-        const views = new Set<string>()
-        const viewing: Exploring<RaftLabConfig> = {
-          ...exploring,
-          look: (process) => JSON.stringify(process.view()),
-          levels: (view) => ({ terms: (JSON.parse(view as string) as { term: number }).term }),
-          judge: (seen) => void views.add(JSON.stringify(seen)),
-        }
-        const lab = withServers({ ...raftLab, exploring: viewing }, (scenario) =>
-          servers(scenario).map(({ id, build, replacement = build }) => ({
-            id,
-            build: (context) => hide(build(context)),
-            replacement: (context) => hide(replacement(context)),
-          })),
-        )
-        const { states } = await explore(lab, { bounds: { crashes: 1 }, depthMax: 4, ...patient })
-        return { states, views: [...views].sort() }
+  test('sees the same views with fingerprints as with inputs alone, in fewer states', async () => {
+    const search = async (hide: (process: Process) => Process) => {
+      const views = new Set<string>()
+      const viewing: Exploring<RaftLabConfig> = {
+        ...exploring,
+        look: (process) => JSON.stringify(process.view()),
+        levels: (view) => ({ terms: (JSON.parse(view as string) as { term: number }).term }),
+        judge: (seen) => void views.add(JSON.stringify(seen)),
       }
-      const byFields = await search((process) => process)
-      const byInputs = await search((process) => Object.assign(process, { unseen: new WeakMap() }))
-      expect(byFields.views).toEqual(byInputs.views)
-      expect(byFields.states).toBeLessThan(byInputs.states)
-    },
-  )
+      const lab = withServers({ ...raftLab, exploring: viewing }, (scenario) =>
+        servers(scenario).map(({ id, build, replacement = build }) => ({
+          id,
+          build: (context) => hide(build(context)),
+          replacement: (context) => hide(replacement(context)),
+        })),
+      )
+      const { states } = await explore(lab, { bounds: { crashes: 1 }, depthMax: 4, ...patient })
+      return { states, views: [...views].sort() }
+    }
+    const byFields = await search((process) => process)
+    const byInputs = await search((process) => Object.assign(process, { unseen: new WeakMap() }))
+    expect(byFields.views).toEqual(byInputs.views)
+    expect(byFields.states).toBeLessThan(byInputs.states)
+  })
 })
 
 /** One default search that finds each flaw. */
@@ -92,7 +88,6 @@ describe('a search with a flaw', () => {
 
   test.for(Object.entries(finders))(
     'finds %s by %s, and the correct code survives that run',
-    slow,
     async ([flaw, search]) => {
       const options = { flaws: [flaw], searches: [search], ...patient }
       const { verdict, counterexample } = await explore(raftLab, options)
