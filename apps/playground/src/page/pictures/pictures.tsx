@@ -272,6 +272,8 @@ function Stack(props: StackProps & { kinds: readonly PictureKind[] }): JSX.Eleme
     const now = step()
     return now === undefined ? props.kinds : kindsFitting(props.kinds, now, size().height)
   })
+  const drawing = (kind: PictureKind) =>
+    drawingOf(kind, kinds(), setup().group === undefined ? step() : undefined)
   const besideSetup = createMemo(() => {
     const now = step()
     return now === undefined ? setup() : besideMain(setup(), kinds()[0] ?? 'ring', now)
@@ -296,11 +298,7 @@ function Stack(props: StackProps & { kinds: readonly PictureKind[] }): JSX.Eleme
                 {(kind) => (
                   <Picture
                     kind={kind}
-                    drawing={drawingOf(
-                      kind,
-                      kinds(),
-                      setup().group === undefined ? step() : undefined,
-                    )}
+                    drawing={drawing(kind)}
                     setup={kind === kinds()[0] ? setup() : besideSetup()}
                     isMain={kind === kinds()[0]}
                     open={props.open}
@@ -308,7 +306,10 @@ function Stack(props: StackProps & { kinds: readonly PictureKind[] }): JSX.Eleme
                 )}
               </For>
             </div>
-            <NamedClients input={{ ...setup(), moment: model.player.shown() }} kinds={kinds()} />
+            <NamedClients
+              input={{ ...setup(), moment: model.player.shown() }}
+              drawings={kinds().map(drawing)}
+            />
           </>
         }
       >

@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/process'
 import type { PictureKind, Step } from '@lockstep/sim'
 import { partsOf } from '../guide/parts.ts'
 import type { StepPosition } from '../guide/positions.ts'
+import type { Drawing } from './drawing.ts'
 import type { PictureSetup, TimeWindow } from './picture-input.ts'
 
 /** A lesson at one of its steps. */
@@ -73,16 +74,25 @@ function namedBefore(setup: PictureSetup, lesson: LessonStep): readonly NodeId[]
 /** The participants that a picture has a place for. Boxes beside another picture leave out the clients, and so do logs. */
 export function drawnIn(
   { run, cast, logs }: PictureSetup,
-  kind: PictureKind,
+  kind: Drawing,
   isMain: boolean,
-  isAlone = false,
 ): readonly NodeId[] {
-  if (kind === 'ring') return [...run.everyNode, ...run.header.clients]
-  if (kind === 'logs') return [...(isAlone ? run.header.clients : []), ...(logs ?? run.everyNode)]
+  if (kind === 'ring' || kind === 'election') return [...run.everyNode, ...run.header.clients]
+  if (kind === 'replicas') return [...run.header.clients, ...(logs ?? run.everyNode)]
+  if (kind === 'logs') return logs ?? run.everyNode
   if (kind === 'chart') return []
   return kind === 'lanes' || kind === 'system' || (kind === 'boxes' && isMain)
     ? cast
     : cast.filter((id) => !run.isClient(id))
+}
+
+/** The clients that a step is about, and that none of its pictures draws. */
+export function undrawnClients(
+  setup: PictureSetup,
+  drawings: readonly Drawing[],
+): readonly NodeId[] {
+  const drawn = drawings.flatMap((drawing, i) => drawnIn(setup, drawing, i === 0))
+  return (setup.subject ?? []).filter((id) => setup.run.isClient(id) && !drawn.includes(id))
 }
 
 /** A picture beside the main one has the subject only if the step looks at it, or if the main one lacks it. */

@@ -7,7 +7,7 @@ import { replicaRowsOf } from '../../../src/page/pictures/lesson/replicas/rows.t
 import { contentsOf } from '../../../src/page/pictures/lesson/tiers/contents.ts'
 import { tiersOf } from '../../../src/page/pictures/lesson/tiers/parties.ts'
 import { setupOf } from '../../../src/page/pictures/picture-input.ts'
-import { focusedOn } from '../../../src/page/pictures/step-focus.ts'
+import { focusedOn, undrawnClients } from '../../../src/page/pictures/step-focus.ts'
 import { played } from '../played.ts'
 
 /** The pictures' input at a step of a lesson. `change` replaces fields of the step, and `row` the moment. */
@@ -175,4 +175,13 @@ describe('the rows of replicas', () => {
     const { at, indexOf } = await lessonOf('raft-why')
     expect(replicaRowsOf(at(indexOf('differ')), 950).conflicts).toEqual([3])
   })
+})
+
+test('a named client stands below a table of logs, and not below the rows that include it', async () => {
+  const { at, indexOf } = await lessonOf('raft-figure-8-safe')
+  const input = at(indexOf('reads'))
+  expect([undrawnClients(input, ['logs']), undrawnClients(input, ['replicas'])]).toEqual([
+    ['c2'],
+    [],
+  ])
 })
