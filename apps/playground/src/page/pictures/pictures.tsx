@@ -252,19 +252,16 @@ function Stack(props: StackProps & { kinds: readonly PictureKind[] }): JSX.Eleme
   const { model, view, guide } = useApp()
   const step = () => (view.screen() === 'lesson' ? guide.steps()[guide.index()] : undefined)
   const words = () => guide.words()?.steps[step()?.id ?? '']
-  const before = () => stepsBefore(model.experiment()?.steps ?? [], guide.steps(), guide.index())
   const setup = createMemo(() => {
     const now = step()
     if (now === undefined) return props.setup
+    const before = stepsBefore(model.experiment()?.steps ?? [], guide.steps(), guide.index())
     return focusedOn(props.setup, {
       step: now,
       text: words()?.text ?? '',
       positions: guide.positions().slice(0, guide.index() + 1),
       isLast: guide.isLast(),
-      before: before().map((one) => ({
-        step: one,
-        text: guide.words()?.steps[one.id]?.text ?? '',
-      })),
+      before: before.map((one) => ({ step: one, text: guide.words()?.steps[one.id]?.text ?? '' })),
     })
   })
   const [size, watch] = createSize()
