@@ -115,7 +115,7 @@ test('the example overwrites no file', async () => {
   const cwd = join(directory.path, 'taken')
   await mkdir(cwd)
   await writeFile(join(cwd, 'Shop.java'), 'mine')
-  expect(await lockstep(['race', '--example', '..'], { cwd })).toMatchObject({
+  expect(await lockstep(['race', '--example', '.'], { cwd })).toMatchObject({
     code: 2,
     stdout: '',
   })

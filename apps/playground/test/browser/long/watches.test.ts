@@ -24,7 +24,7 @@ describe.skipIf(!findChromium())('a watch on the page', () => {
     await page.getByRole('button', { name: `Stop when this becomes true: ${leads}` }).click()
 
     await page.getByTestId('clock').click()
-    await page.keyboard.press('..')
+    await page.keyboard.press('.')
     await value.filter({ hasText: 'true' }).waitFor()
     const stopped = await page.getByTestId('clock').textContent()
     await page.locator('[data-role="leader"]').waitFor()
