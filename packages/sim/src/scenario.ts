@@ -238,4 +238,6 @@ export interface ResolvedScenario<Config = object, Op = unknown> extends Scenari
   readonly hand: readonly (readonly [notBefore: Milliseconds, op: Op])[]
   readonly faults: readonly TimedFault[]
   readonly forced: Readonly<Record<string, number>>
+  /** Set while `explore` builds its servers. They need none of the parts that serve a person. @internal */
+  readonly isSearched?: true
 }

@@ -75,8 +75,8 @@ export function servers(scenario: Scenario, overrides: Partial<Rules> = {}): Ser
     }
     return {
       id,
-      build: deployed(buildOf(options), config, id === firstLeader),
-      replacement: deployed(buildOf({ ...options, ...afterDiskLoss }), config),
+      build: deployed(buildOf(options), scenario, id === firstLeader),
+      replacement: deployed(buildOf({ ...options, ...afterDiskLoss }), scenario),
     }
   })
 }
@@ -88,6 +88,7 @@ function textbookServers(nodes: readonly NodeId[], config: RaftLabConfig): Serve
 }
 
 /** Builds a node that is not an initial member, and waits until the cluster adds it. */
-export function newcomer({ config, flaws }: Scenario): Build {
-  return deployed(storeWith(flaws)({ ...nodeConfig(config), nodes: [] }), config)
+export function newcomer(scenario: Scenario): Build {
+  const { config, flaws } = scenario
+  return deployed(storeWith(flaws)({ ...nodeConfig(config), nodes: [] }), scenario)
 }

@@ -141,7 +141,9 @@ function spaceOf<Config, Op, Value>(
   checkRunnable(lab, resolved)
   const refusal = exploring.refuses?.(resolved.config)
   if (refusal !== undefined) throw new ExploreError('bad-search', refusal)
-  const servers = lab.processes(resolved).filter((one) => one.is !== 'client')
+  const servers = lab
+    .processes({ ...resolved, isSearched: true })
+    .filter((one) => one.is !== 'client')
   if (servers.length > serversMax) {
     throw new ExploreError('bad-search', `A search has at most ${serversMax} servers.`)
   }

@@ -1,5 +1,5 @@
 /** What stands around the same core in a deployment such as etcd's: the settings, and the parts that they switch on. */
-import { brokenContext } from '@lockstep/sim'
+import { brokenContext, type ResolvedScenario } from '@lockstep/sim'
 import { electionTimer } from '#library/core/election/elections'
 import type { StoreContext, StoreNode } from '#library/store/node'
 import { replace } from '../replace.ts'
@@ -23,23 +23,29 @@ export interface Deployment {
   readonly strictReconfigCheck?: boolean
 }
 
+type Run = Pick<ResolvedScenario<Deployment>, 'config' | 'isSearched'>
 type Build = (context: StoreContext) => StoreNode
 
-/** Adds a deployment's parts to a node. `leadsFirst` lets it campaign as soon as the cluster starts. */
-export function deployed(build: Build, deployment: Deployment, leadsFirst = false): Build {
-  const { forwards = false, blocksOnSync = false } = deployment
+/**
+ * Adds a deployment's parts to a node. `leadsFirst` lets it campaign as soon as the cluster starts. A search goes
+ * without the remarks and pinned writes: it uses neither, and would take ten times as long to read their closures.
+ */
+export function deployed(build: Build, { config, isSearched }: Run, leadsFirst = false): Build {
+  const { forwards = false, blocksOnSync = false } = config
   return (context) => {
     const runtime = forwards || blocksOnSync ? brokenContext(context, {}) : context
     const node = build(runtime)
-    remarkOnCampaigns(node, context)
-    remarkOnLeases(node, context)
+    if (!isSearched) {
+      remarkOnCampaigns(node, context)
+      remarkOnLeases(node, context)
+    }
     if (blocksOnSync) blockOnSync(node, runtime)
     if (forwards) {
       forwardRequests(node, runtime)
       drainBeforeTransfer(node, runtime)
     }
-    takePinnedWrites(node, context, forwards)
-    if (deployment.strictReconfigCheck === true) reportMemberHealth(node, context)
+    if (!isSearched) takePinnedWrites(node, context, forwards)
+    if (config.strictReconfigCheck === true) reportMemberHealth(node, context)
     if (leadsFirst && context.incarnation === 1) {
       replace(node, 'start', (start) => (saved) => {
         start(saved)
