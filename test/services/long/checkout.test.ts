@@ -14,8 +14,9 @@ const run = promisify(execFile)
 const copy = await copyOfRepository('lockstep 学习笔记 (1) ')
 afterAll(() => copy.remove())
 
+// Another program adds `course.json` to the site's folder.
 const contentOf = (folder: string) =>
-  globSync('**/*.{html,json}', { cwd: folder })
+  globSync('**/*.{html,json}', { cwd: folder, exclude: ['course.json'] })
     .toSorted()
     .map((path) => [path, readFileSync(join(folder, path), 'utf8')])
 
