@@ -26,7 +26,7 @@ const cards = experimentCards(labs, tracedAreas)
 
 export function targetsOfCourse(): readonly Target[] {
   return [
-    ...cards.map(ofLesson),
+    ...cards.flatMap(builtTargetsOf),
     ...chapters.flatMap((chapter) =>
       [...openQuestions[chapter.id], ...questions[chapter.id]].map((one) =>
         ofQuestion(chapter, one),
@@ -36,25 +36,24 @@ export function targetsOfCourse(): readonly Target[] {
   ]
 }
 
-function ofLesson(card: ExperimentCard): Target {
+/** None for a lesson outside of the chapters, as in a new area. The page adds those itself. */
+export function builtTargetsOf(card: ExperimentCard): readonly Target[] {
   const group = card.kind === 'traced' ? `${card.area}.${card.group}` : card.area
   const chapter =
     chapters.find(({ lessons }) => lessons.includes(card.id)) ??
     chapters.find(({ groups }) => groups.includes(group))
+  if (chapter === undefined) return []
   const { words } =
     [...labs, ...tracedAreas].find(({ experiments }) =>
       experiments.some(({ id }) => id === card.id),
     ) ?? {}
   const [en, zh = en] = [words?.en, words?.zh].map((area) => area?.experiments[card.id])
-  if (chapter === undefined || en === undefined || zh === undefined)
-    throw new RangeError(`${card.id} has no chapter or no words`)
+  if (en === undefined || zh === undefined) throw new RangeError(`${card.id} has no words`)
   const places = inBoth((language) => texts[language].chapters[chapter.id])
   const target = targetOfLesson(card, { en, zh }, places)
-  return {
-    ...target,
-    parts: [...target.parts, { text: javaNamesOf(card.id) }],
-    share: coreLessons.includes(card.id) ? shares.core : shares.optional,
-  }
+  const parts = [...target.parts, { text: javaNamesOf(card.id) }]
+  const share = coreLessons.includes(card.id) ? shares.core : shares.optional
+  return [{ ...target, parts, share }]
 }
 
 /** The names of classes and methods in a lesson's Java, such as `getFencedLock`. */
