@@ -189,7 +189,6 @@ async function holderByHand(
   show: Show,
   { nodes, port, scenario }: Seat,
 ): Promise<NodeId | undefined> {
-  if (!scenario.hand.some(([, { type }]) => type === 'lock')) return undefined
   const request: Omit<AskLock, 'id'> = { type: 'AskLock', show }
   const replies = await Promise.all(
     nodes.map((node) => port.call(node, request, scenario.config.waitMs)),

@@ -142,6 +142,16 @@ test('a lock that the user never unlocks is no lack of progress', async () => {
   expect(verdict.is).toBe('holds')
 })
 
+// The scenario of a live run does not list what the user has typed.
+test('nor is a lock that the scenario does not know to be taken by hand', async () => {
+  const { load: _, ...blank } = withSettings(lockLab, blankScenario(lockLab), redisson)
+  const script = [[0, 0, parseOperation('lock n1', nodes)]] as const
+  const work = { script, timeoutMs: 3_000 }
+  const { verdict, history } = await run(lockLab, { ...blank, healMs: 1_000, work })
+  expect(history.at(-1)).toMatchObject({ client: 'final', value: { heldBy: 'n1' } })
+  expect(verdict.is).toBe('holds')
+})
+
 test('the console accepts what it prints, in both languages', () => {
   const names = new Map([['n2', { say: 'app', number: 2 }]])
   for (const language of ['en', 'zh'] as const) {
