@@ -56,5 +56,7 @@ export async function greetWithEtcdctl(page: Page): Promise<void> {
 export async function finalVerdict(page: Page): Promise<string | null> {
   await page.getByTestId('verdict').click()
   await page.getByTestId('conclude').click()
-  return page.locator('[data-testid=verdict-line][data-stage=final]').getAttribute('data-verdict')
+  const line = page.locator('[data-testid=verdict-line][data-stage=final]')
+  // Each final sale waits for a lock that the user has left locked.
+  return line.getAttribute('data-verdict', { timeout: 200_000 })
 }

@@ -1,4 +1,4 @@
-import { encodeLink } from '@lockstep/sim'
+import { encodeLink, writeOut } from '@lockstep/sim'
 import { openingScenario } from '@lockstep/sim/internal'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { labs } from '../../../src/areas.ts'
@@ -42,7 +42,12 @@ describe.skipIf(!findChromium())('a live run', { timeout: 300_000 }, () => {
       await open(page, 'setup')
       if (lab.form?.presets !== undefined || lab.form?.designs !== undefined)
         await page.getByTestId('what-runs').waitFor()
-      await clickEachExample(page)
+      // Where the cards have buttons, the console has none. Some of these lines leave a lock or a transfer open.
+      const { console } = lab.views
+      const { buttons, examples = [] } = console.byHand?.(writeOut(lab, scenario)) ?? {}
+      const typed = [...console.examples.slice(0, 3), ...examples]
+      if (buttons === undefined) await clickEachExample(page)
+      else for (const line of typed) await succeeds(page, line)
       if (name === 'raft') await greetWithEtcdctl(page)
       else if (name === 'zk') {
         const input = 'create /greeting hello\ncreate -s /turn- first\nset / root\nquit\n'
