@@ -9,12 +9,21 @@ export interface Build {
   readonly isAhead?: boolean
 }
 
+/** Git may have to read every file, and a build beside it slows that down. */
+const gitMsMax = 60_000
+
 /** What git prints in the root of a checkout; `undefined` elsewhere, or if it fails. */
 function git(root: URL, ...args: readonly string[]): string | undefined {
   if (!existsSync(new URL('.git', root))) return undefined
   // Otherwise git would take `GIT_DIR`, or a repository further up.
   const all = ['--git-dir=.git', '--work-tree=.', ...args]
-  const { status, stdout } = spawnSync('git', all, { cwd: root, encoding: 'utf8', timeout: 5000 })
+  const options = { cwd: root, encoding: 'utf8', timeout: gitMsMax } as const
+  const { status, signal, stdout } = spawnSync('git', all, options)
+  if (signal !== null)
+    process.emitWarning(
+      `'git ${args[0]}' did not finish, so the version may lack its commit or the word 'ahead'`,
+      'LockstepWarning',
+    )
   return status === 0 ? stdout.trim() : undefined
 }
 

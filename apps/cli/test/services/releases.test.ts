@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { inDirectory } from '@lockstep/servers'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { buildAt, versionText } from '../../src/version.ts'
 import { lockstep } from '../command.ts'
 
@@ -78,6 +78,34 @@ test('an archive and a shallow clone say so too, although no changeset waits', (
       }
     }
   }))
+
+/** The build of a checkout whose git answers `describe` with this script. */
+function buildWithGit(script: string) {
+  onTestFinished(() => void vi.unstubAllEnvs())
+  return inDirectory(async (cwd) => {
+    mkdirSync(`${cwd}/.git`)
+    const text = `#!/bin/sh\n[ "$3" = describe ] || exit 1\n${script}\n`
+    writeFileSync(`${cwd}/git`, text, { mode: 0o755 })
+    vi.stubEnv('PATH', `${cwd}:${process.env['PATH']}`)
+    return buildAt(pathToFileURL(`${cwd}/`))
+  })
+}
+
+test('a build has its commit although git takes seconds', async () => {
+  expect((await buildWithGit('sleep 6; echo 1a2b3c4d')).gitHead).toBe('1a2b3c4d')
+})
+
+test('a build warns if git is ended before it answers, but not if git has no commit', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
+  onTestFinished(() => warn.mockRestore())
+  await buildWithGit('exit 128')
+  expect(warn).not.toHaveBeenCalled()
+  expect((await buildWithGit('kill $$')).gitHead).toBeUndefined()
+  expect(warn).toHaveBeenCalledExactlyOnceWith(
+    expect.stringContaining("'git describe' did not finish"),
+    'LockstepWarning',
+  )
+})
 
 test('list --json has the earlier fields `story` and `watch` too', async () => {
   const { stdout } = await lockstep(['list', '--json'])
