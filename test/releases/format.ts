@@ -39,6 +39,13 @@ export async function eventually<Value>(
   throw new Error(`waited in vain for ${what}`)
 }
 
+const leftOpen: object[] = []
+
+/** Keeps the files of work that was cut off open until the process ends. Node throws if it collects an open file. */
+export function leaveOpen(owner: object): void {
+  leftOpen.push(owner)
+}
+
 /** The value of an outcome that must have succeeded. */
 export function valueOf<Value>(
   outcome: { readonly type: 'ok'; readonly value: Value } | { readonly type: 'failed' | 'unknown' },

@@ -8,10 +8,11 @@ import { patterns } from './formats/patterns.ts'
 import { progress } from './formats/progress.ts'
 import { raceFailures, raceFiles, raceQueues } from './formats/race.ts'
 import { raftDisks, raftLarge, raftQuota } from './formats/raft.ts'
-import { experiments, presets, scenarios } from './formats/scenarios.ts'
+import { sagaTypes } from './formats/saga-types.ts'
+import { experiments, lessons, presets, scenarios } from './formats/scenarios.ts'
 import { decisions, sagas } from './formats/transactions.ts'
 import { treeLog, treeSnapshot } from './formats/tree.ts'
-import { outboxTables, sagaStates, sagaTables, undoLog } from './formats/tx-tables.ts'
+import { dirtyWrite, outboxTables, sagaStates, sagaTables, undoLog } from './formats/tx-tables.ts'
 
 /** Everything that Lockstep stores. */
 export const formats: readonly Format[] = [
@@ -29,13 +30,16 @@ export const formats: readonly Format[] = [
   sagas,
   sagaTables,
   sagaStates,
+  sagaTypes,
   outboxTables,
   undoLog,
+  dirtyWrite,
   fence,
   ids,
   scenarios,
   experiments,
   presets,
+  lessons,
   clusterSettings,
   liveHistories,
   savedRuns,

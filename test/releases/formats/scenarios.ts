@@ -45,16 +45,12 @@ export const scenarios: Format = {
     await store(version, directory, all)
   },
   async read(version, directory) {
-    const { decodeLink, parseScenario, run } = await version.load<Sim>('@lockstep/sim')
-    const labs = (await labsOf(version)).map(({ lab }) => lab)
-    const text = await readFile(join(directory, 'scenarios.json'), 'utf8')
+    const { run } = await version.load<Sim>('@lockstep/sim')
     const found: unknown[] = []
-    for (const { file, link } of JSON.parse(text) as { file: unknown; link: string }[]) {
-      const scenario = parseScenario(file, labs)
-      const lab = labs.find(({ name }) => name === scenario.lab) as Lab
+    for (const { lab, file, link } of await stored(version, directory)) {
       // Whether a seed still finds a flaw depends on the version. Sound rules hold in each one.
-      const is = scenario.flaws?.length ? undefined : (await run(lab, scenario)).verdict.is
-      found.push({ file: scenario, link: parseScenario(decodeLink(link), labs), is })
+      const is = file.flaws?.length ? undefined : (await run(lab, file)).verdict.is
+      found.push({ file, link, is })
     }
     return found
   },
@@ -102,8 +98,39 @@ export const presets: Format = {
   read: (version, directory) => scenarios.read(version, directory),
 }
 
+/** The scenario of each lesson. They have settings that no other example has, and are too many to run here. */
+export const lessons: Format = {
+  name: 'lessons',
+  needs: 'packages/lock/lab/lessons',
+  async write(version, directory) {
+    const all = (await labsOf(version)).flatMap(({ lab }) => lab.experiments)
+    await store(
+      version,
+      directory,
+      all.map(({ scenario }) => scenario),
+    )
+  },
+  read: async (version, directory) =>
+    (await stored(version, directory)).map(({ file, link }) => ({ file, link })),
+}
+
+/** Each scenario that `store` has written, parsed from its file and from its link. */
+async function stored(
+  version: Version,
+  directory: string,
+): Promise<{ lab: Lab; file: Scenario; link: Scenario }[]> {
+  const { decodeLink, parseScenario } = await version.load<Sim>('@lockstep/sim')
+  const labs = (await labsOf(version)).map(({ lab }) => lab)
+  const text = await readFile(join(directory, 'scenarios.json'), 'utf8')
+  return (JSON.parse(text) as { file: unknown; link: string }[]).map((one) => {
+    const file = parseScenario(one.file, labs)
+    const lab = labs.find(({ name }) => name === file.lab) as Lab
+    return { lab, file, link: parseScenario(decodeLink(one.link), labs) }
+  })
+}
+
 async function store(version: Version, directory: string, all: readonly Scenario[]): Promise<void> {
   const { encodeLink } = await version.load<Sim>('@lockstep/sim')
-  const stored = all.map((file) => ({ file, link: encodeLink(file) }))
-  await writeFile(join(directory, 'scenarios.json'), JSON.stringify(stored))
+  const forms = all.map((file) => ({ file, link: encodeLink(file) }))
+  await writeFile(join(directory, 'scenarios.json'), JSON.stringify(forms))
 }

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Resource } from '@lockstep/tx'
-import { eventually, type Format, type Version } from '../format.ts'
+import { eventually, type Format, leaveOpen, type Version } from '../format.ts'
 
 type Tx = typeof import('@lockstep/tx')
 type TxNode = typeof import('@lockstep/tx/node')
@@ -44,6 +44,7 @@ export const decisions: Format = {
       finish: commit,
       endOf: async () => 'open',
     }))
+    leaveOpen(coordinator)
     const run = coordinator.run(async (transaction) => {
       await transaction.on('stock')
       await transaction.on('orders')
@@ -111,6 +112,7 @@ export const sagas: Format = {
   async write(version, directory) {
     let waiting = 0
     const { engine, order } = await shopOf(version, directory, () => (waiting++, cutOff()))
+    leaveOpen(engine)
     const runs = ['paid', 'declined'].map((input) => engine.run(order, input))
     await Promise.race([...runs, eventually('both sagas', () => waiting === 2 || undefined)])
   },

@@ -166,3 +166,36 @@ export const undoLog: Format = {
     return { open, end, rows: database.prepare('select * from stock order by id').all() }
   },
 }
+
+const sale = { id: 'sale/db', evidence: '' }
+
+/** The code with which the rollback of `sale` fails, or else its end. */
+const rollBack = (resource: ReturnType<Tx['sqliteAtResource']>): Promise<unknown> =>
+  resource.finish(sale, 'rollback').catch((error: { readonly code: string }) => error.code)
+
+/** AT's report of a dirty write in SQLite. Its row looks clean again, so only the report keeps the rollback from going on. */
+export const dirtyWrite: Format = {
+  name: 'dirty-write',
+  needs: 'packages/tx/src/at/autocommit/stored-report.ts',
+  async write(version, directory) {
+    const { sqliteAtResource } = await version.load<Tx>('@lockstep/tx')
+    using database = new DatabaseSync(join(directory, 'shop.db'))
+    database.exec(`create table stock (id integer primary key, amount integer);
+      insert into stock values (1, 10), (2, 10)`)
+    const resource = sqliteAtResource(database)
+    await resource.enable()
+    const { session } = await resource.begin({ id: sale.id, timeoutMs: 30_000 })
+    await session.query('update stock set amount = amount - 1')
+    database.exec('update stock set amount = 5 where id = 1')
+    await rollBack(resource)
+    database.exec('update stock set amount = 9 where id = 1')
+  },
+  async read(version, directory) {
+    const { sqliteAtResource } = await version.load<Tx>('@lockstep/tx')
+    using database = new DatabaseSync(join(directory, 'shop.db'))
+    const resource = sqliteAtResource(database)
+    const end = await rollBack(resource)
+    await resource.resolve(sale.id, 'keep')
+    return { end, rows: database.prepare('select * from stock order by id').all() }
+  },
+}
