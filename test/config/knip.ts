@@ -5,8 +5,6 @@ import settings from '../../knip.json' with { type: 'json' }
 const tools: readonly string[] = [
   '@biomejs/biome',
   '@stryker-mutator/vitest-runner',
-  'fast-check-released',
-  'fast-check-vitest-released',
   'knip',
   'oxlint',
   'oxlint-tsgolint',

@@ -35,7 +35,10 @@ function node(cwd: string, ...args: readonly string[]): SpawnSyncReturns<string>
   return spawnSync(process.execPath, args, options)
 }
 
-const pages = globSync(['{packages,apps}/*/README.md', 'docs/{raft,zab}.md'], { cwd: root })
+const pages = globSync(
+  ['{packages,apps}/*/README.md', 'docs/guides/raft.md', 'docs/reference/zab.md'],
+  { cwd: root },
+)
 const examples = pages.toSorted().flatMap((page) =>
   blocksOf(page).flatMap(({ code }, at) => {
     const promised = Array.from(code.matchAll(/console\.log\(.*\/\/ (.+)/g), ([, line]) => line)

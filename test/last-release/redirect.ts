@@ -46,19 +46,12 @@ function commentedOut(source: string): string {
   return `/*\n${source.replaceAll('*/', '*//* ')}*/\n`
 }
 
-/** The extras with the versions that the release's tests were written for. */
-const releasedTools = {
-  'fast-check': 'fast-check-released',
-  '@fast-check/vitest': 'fast-check-vitest-released',
-}
-
-/** The private workspaces and those tools help the tests, so they are the release's. All else is today's. */
+/** The private workspaces help the tests, so they are the release's. All else is today's. */
 function linkPackages({ root, workspaces }: ReleaseTree): void {
   const installed = join(repository, 'node_modules')
   const link = (name: string, target = join(installed, name)): boolean =>
     tryLinkFolder(target, join(root, 'node_modules', name))
   for (const { name, folder, isPublished } of workspaces)
     link(name, isPublished ? undefined : join(root, folder))
-  for (const [name, alias] of Object.entries(releasedTools)) link(name, join(installed, alias))
   for (const name of readdirSync(installed)) if (!name.startsWith('.')) link(name)
 }

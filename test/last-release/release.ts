@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { repository } from '../config/base.ts'
 
 /** The last release. Change it after each release, and empty `expected-failures.ts`. */
-export const release = { version: '0.5.0', commit: '0ada5b45' } as const
+export const release = { version: '0.6.0', commit: '3bf076ca' } as const
 
 /** Whether the checkout's history has the release. That of a shallow clone does not. */
 export function isInHistory(): boolean {
